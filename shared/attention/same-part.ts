@@ -217,10 +217,13 @@ function affectedJobsOf(
   for (const versions of revisions) {
     const outdated: Job[] = [];
     for (const plate of versions) {
-      const jobsOfPlate = jobs.filter((job) => jobPlatesOf(shop, job).some((used) => isSamePlate(used, plate)));
+      const jobsOfPlate = jobs.filter((job) =>
+        jobPlatesOf(shop, job).some((used) => isSamePlate(used, plate)),
+      );
       for (const job of jobsOfPlate)
         if (cameWithFile(job) && outdated.some(({ createdAt }) => createdAt <= job.createdAt)) extra.add(job);
-      if (plate !== versions.at(-1)) outdated.push(...jobsOfPlate.filter((job) => isWaiting(job) && !extra.has(job)));
+      if (plate !== versions.at(-1))
+        outdated.push(...jobsOfPlate.filter((job) => isWaiting(job) && !extra.has(job)));
     }
     for (const job of outdated) waiting.add(job);
   }

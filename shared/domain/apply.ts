@@ -62,14 +62,19 @@ type Reaction<R> = (draft: Draft, context: Context) => R;
 
 /** A feature's reaction to a command. `hooks.test.ts` checks `watches` and `writes`. */
 type Hook = Readonly<{
-  /** It runs only if the command, or an earlier hook, has changed one of these. */
+  /** The hook runs only if the command, or an earlier hook, has changed one of these tables. */
   watches: readonly TableName[] | 'any';
   writes: readonly TableName[];
-  /** A hook whose work grows with the command returns its steps. */
+  /**
+   * A hook whose work grows with the size of the command is a generator, so that it can run in time slices.
+   */
   run: Reaction<void> | Reaction<Steps>;
 }>;
 
-/** How features react to an accepted command, so that its handler need not know them. They run once each, in this order. */
+/**
+ * How features react to an accepted command, so that the command's handler need not know them. The hooks run
+ * once each, in this order.
+ */
 export const HOOKS: Readonly<Record<string, Hook>> = {
   followProducts: {
     watches: ['products'],
@@ -179,7 +184,8 @@ export function* applySteps(state: State, command: Command | InternalCommand, me
   const draft = new Draft(state, meta.at);
   const isBatch = command.type === 'batch';
   const answer = yield* isBatch ? runBatch(draft, command, meta) : runCommand(draft, command, meta);
-  // An undo corrects the records: nothing happened in the shop, and the next job to undo must not be archived.
+  // An undo only corrects the records, so it sends no notification. It also archives nothing, since the next
+  // undo may need that job.
   if (answer.ok && command.type !== 'activity.undo')
     yield* followUp(state, draft, meta, isBatch ? command.commands.length : 1);
   if (answer.ok) yield* archiveParts(draft);
@@ -195,7 +201,10 @@ function* followUp(state: State, draft: Draft, meta: Meta, commands: number): St
   yield* archiveFinished(draft, commands);
 }
 
-/** Applies an undo list. Each activity gets its own draft, so a refused one leaves nothing behind and the rest go ahead. */
+/**
+ * Undoes a list of activities. Each gets its own draft, so one that is refused changes nothing, and the rest
+ * go ahead.
+ */
 function undoEach(state: State, activities: readonly Id[], meta: Meta): Applied {
   const overlay = new ShopOverlay(state);
   const changes = new Map<string, Change>();
@@ -244,7 +253,8 @@ function* runCommand(
   const answer = yield* dispatch(draft, command, meta);
   if (!answer.ok) return answer;
   yield* runHooks(draft, Object.values(HOOKS), { command, meta, isUndo: command.type === 'activity.undo' });
-  // Only the hooks show what is still wanted of a mixed plate, and its jobs then follow the plate in turn.
+  // What is still wanted of a mixed plate is known only after the hooks. If the plate then changes, the hooks
+  // run again so that its jobs follow.
   for (let round = 0; round < MAX_REVIEWS; round += 1) {
     const changes = reviewMixedPlates(draft);
     if (changes.length === 0) break;

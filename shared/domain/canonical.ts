@@ -26,7 +26,10 @@ export function isSameValue(a: unknown, b: unknown): boolean {
   return a === b || (typeof a === 'object' && typeof b === 'object' && isSameJson(a, b));
 }
 
-/** Whether `canonical` gives the same text. Edited records share most of their parts, which this skips. */
+/**
+ * Whether `canonical` would give the same text for both. An edited record shares most of its objects with the
+ * original, and those are not compared again.
+ */
 function isSameJson(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null)

@@ -1,4 +1,7 @@
-/** Checks a command against the permission that it declares, and a submitter's against whose records it concerns. */
+/**
+ * Checks that the sender has a command's permission and, for a submitter, that the records it concerns are
+ * theirs.
+ */
 import type { z } from 'zod';
 import { submitterMay } from './access/ownership.ts';
 import { ALL_COMMANDS } from './commands.ts';
@@ -19,7 +22,10 @@ import type { Id, OptionalId } from './text.ts';
 
 type AnyCommandType = keyof typeof ALL_COMMANDS;
 
-/** What the routes of `/api/v1` send. A new command is denied to them, whatever its permission. */
+/**
+ * The commands that the routes of `/api/v1` send. Any other command is denied to them, whatever its
+ * permission.
+ */
 const V1_COMMANDS: ReadonlySet<AnyCommandType> = new Set([
   'printer.create',
   'spool.create',
@@ -70,7 +76,10 @@ const inJob = (
   spools: [job.spool, ...(job.materials ?? []).map(({ spool }) => spool)],
 });
 
-/** Every command that a submitter can send must be here. */
+/**
+ * The records that each command names. The type requires an entry for every command that a submitter can
+ * send.
+ */
 const NAMED: { readonly [T in SubmitterCommand]: (body: z.output<Definitions[T]['schema']>) => Named } = {
   'file.add': () => ({}),
   'file.attach': () => ({}),
@@ -94,7 +103,7 @@ const NAMED: { readonly [T in SubmitterCommand]: (body: z.output<Definitions[T][
     files: [model, ...plates.map(({ fileId }) => fileId)],
   }),
   'part.slice': ({ id }) => ({ parts: [id] }),
-  // Its handler compares the person with the sender.
+  // This command's handler checks that the person is the sender.
   'user.setCredentials': () => ({}),
 };
 
@@ -106,11 +115,14 @@ function lookUp(draft: Draft, table: EntityTable, id: Id) {
   return table === 'jobs' ? draft.getLiveOrArchived(table, id) : draft.get(table, id);
 }
 
-/** Call before the handler, whose refusals would describe the record. Refuses a submitter who names one that they may not read. */
+/**
+ * Refuses a submitter whose command names a record that they may not read. Call this before the handler,
+ * whose own refusals would reveal facts about the record.
+ */
 export function checkNamed(draft: Draft, type: AnyCommandType, body: object): CommandResult | null {
   const { submitter } = draft;
   if (submitter === null) return null;
-  // The permission has been checked, and the body belongs to the type.
+  // The casts are safe: the permission has been checked, and the body belongs to the type.
   const named = NAMED[type as SubmitterCommand](body as never);
   for (const table of Object.keys(named) as EntityTable[])
     for (const id of named[table] ?? [])
@@ -119,7 +131,10 @@ export function checkNamed(draft: Draft, type: AnyCommandType, body: object): Co
   return null;
 }
 
-/** Call after the handler. Refuses a submitter if it has changed a job, order or part that they may not change. */
+/**
+ * Refuses a submitter whose command has changed a job, order or part that they may not change. Call this
+ * after the handler.
+ */
 export function checkChanged(draft: Draft): CommandResult | null {
   const { submitter } = draft;
   if (submitter === null) return null;
@@ -135,7 +150,10 @@ export function checkChanged(draft: Draft): CommandResult | null {
   return null;
 }
 
-/** Whether a command gives a new record an id of the sender's choice. A submitter may not, or they would learn which are taken. */
+/**
+ * Whether a command gives a new record an id of the sender's choice. A submitter may not do that, since they
+ * could then learn which ids are taken.
+ */
 export const choosesId = (command: Readonly<{ type: AnyCommandType }>): boolean =>
   'id' in command &&
   command.id !== undefined &&

@@ -1,4 +1,4 @@
-/** Who sent a command: what they may do, and the record of the access that they change. */
+/** Checks what the sender of a command may do, and logs changes to who has access. */
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Scope } from './schema.ts';
@@ -35,8 +35,8 @@ export const printerOfToken = (draft: Draft, { actor }: Meta): Id | null =>
   draft.access.tokens.get(principalId(actor.principal ?? OWNER))?.printer ?? null;
 
 /**
- * Whether the jobs that the actor creates or edits must wait for approval. An anonymous client of `/api/v1` knows
- * nothing of approval, so its jobs never do.
+ * Whether the jobs that the actor creates or edits must wait for approval. The `/api/v1` API has no concept
+ * of approval, so an anonymous client's jobs never wait.
  */
 export const needsApproval = (draft: Draft, meta: Meta): boolean =>
   settingsOf(draft.access).approvalRequired &&

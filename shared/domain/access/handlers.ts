@@ -19,13 +19,16 @@ const lastAdmin = ({ name }: User) => refuse({ code: 'lastAdmin', params: { name
 const userNamed = (draft: Draft, name: string) =>
   [...draft.all('users')].find((user) => sameText(user.name, name));
 
-/** Sign-in is on exactly while an admin can sign in. */
+/** Whether any admin, apart from `except`, can sign in. The shop requires sign-in exactly when one can. */
 const hasAdmin = (draft: Draft, except?: Id) =>
   [...draft.all('users')].some((user) => user.id !== except && user.role === 'admin' && canSignIn(user));
 
 const isLastAdmin = (draft: Draft, id: Id) => hasAdmin(draft) && !hasAdmin(draft, id);
 
-/** Writes a person along with the given hashes. Once sign-in is on, refuses to leave them without a way in. */
+/**
+ * Stores a person along with the given hashes. Once sign-in is on, this refuses to leave a person with
+ * neither a password nor a PIN.
+ */
 function putUser(
   draft: Draft,
   user: User,
@@ -115,7 +118,10 @@ export const editUser = command(
   },
 );
 
-/** An omitted hash is kept, and null removes it. Changing someone else's needs `access.manage`. */
+/**
+ * Sets a person's password or PIN. An omitted hash is kept, and null removes it. Changing another person's
+ * needs `access.manage`.
+ */
 export const setCredentials = command(
   { permission: 'account.edit' },
   ById.extend(UserHashes.partial().shape),
@@ -141,7 +147,7 @@ export const removeUser = command({ permission: 'access.manage' }, ById, (draft,
   return accept(id);
 });
 
-/** Turns people off, so that the app opens without signing in again. API tokens stay valid. */
+/** Removes every person, so that the app opens without sign-in again. API tokens stay valid. */
 export const removeAllUsers = command(
   { permission: 'access.disable' },
   z.object({}),

@@ -15,11 +15,11 @@ import { byFile, byPart } from '../state/keys.ts';
 import type { Id } from '../text.ts';
 import { fileAsSentBy } from './sent-file.ts';
 
-/** For a `State`, use a new `Draft` of it. */
+/** The lookups that the rules need. A caller that has only a `State` can wrap it in a new `Draft`. */
 type Records = Pick<Draft, 'find'>;
 type Test<R> = (record: R, submitter: Id, records: Records) => boolean;
 
-/** What a submitter may do with a table's records. Without a test, they may not. */
+/** What a submitter may do with a table's records. An action without a test is forbidden. */
 type Rule<R> = Readonly<{
   read?: Test<R>;
   change?: Test<R>;
@@ -39,7 +39,7 @@ const unpriced = (lots: Lots): Lots => lots.map(({ quantity }) => ({ print: null
 const unpricedRows = (rows: readonly ShippedParts[]) =>
   rows.map((row) => ({ ...row, lots: unpriced(row.lots) }));
 
-/** A submitter sees what was sent and when, but not what it cost the shop. */
+/** A submitter sees what was shipped and when, but not what it cost the shop. */
 const withoutCosts = (order: Order): Order => ({
   ...order,
   shipments: order.shipments.map((shipment) => ({
@@ -57,7 +57,7 @@ const withoutOthers = (entry: PartPlate): PartPlate =>
   entry.member ? { ...entry, member: { ...entry.member, heldBy: null } } : entry;
 
 const RULES: { readonly [T in PublicTable]: Rule<Entities[T]> } = {
-  // A printer's reason for a failed start may name what it was printing.
+  // `failedStarts` is hidden, because a printer's reason may name someone else's print.
   jobs: { read: isOwn, change: isOwn, show: (job) => ({ ...job, failedStarts: [] }) },
   orders: { read: isOwn, change: isOwn, show: withoutCosts },
   parts: {
@@ -71,7 +71,7 @@ const RULES: { readonly [T in PublicTable]: Rule<Entities[T]> } = {
     }),
   },
   files: {
-    // A mixed plate may have other people's objects.
+    // A mixed plate's file is hidden, because it may have other people's objects.
     read: ({ id }, submitter, records) =>
       records
         .find('parts', byFile(id))
@@ -93,7 +93,7 @@ const RULES: { readonly [T in PublicTable]: Rule<Entities[T]> } = {
   },
   printers: {
     read: always,
-    // What to slice for, and whether it is busy.
+    // A submitter sees only what they need to slice for the printer, and whether it is busy.
     show: (printer) =>
       newRecord(printerFields, {
         ...pick(printer, 'id', 'name', 'maker', 'model', 'slicerModels', 'nozzlesUm', 'createdAt'),

@@ -5,7 +5,7 @@ import { Id, sameText } from '../text.ts';
 import { isIntegration, type Role, type Scope, type Token, type User } from './schema.ts';
 
 const EVERYONE = [
-  // Connect, and read the records that `ownership.ts` allows.
+  // Connect to the shop, and read the records that `ownership.ts` allows.
   'own.view',
   // Change one's own password and PIN.
   'account.edit',
@@ -49,7 +49,10 @@ const ADMIN = [
   'backups.manage',
 ] as const;
 
-/** Only the owner has all of them. `access.disable` removes every person, including the last admin. */
+/**
+ * Every permission. Only the owner has them all: `access.disable` removes every person, including the last
+ * admin.
+ */
 const PERMISSIONS = [...ADMIN, 'access.disable'] as const;
 export const Permission = z.enum(PERMISSIONS);
 export type Permission = z.infer<typeof Permission>;
@@ -61,7 +64,10 @@ export const ROLE_PERMISSIONS: Readonly<Record<Role, readonly Permission[]>> = {
   viewer: VIEWER,
 };
 
-/** The authenticator also confines an integration's token to that API. */
+/**
+ * The permissions of each token scope. The authenticator also confines an integration's token to that
+ * integration's API.
+ */
 const SCOPE_PERMISSIONS: Readonly<Record<Scope, readonly Permission[]>> = {
   ...ROLE_PERMISSIONS,
   slicer: ['own.view', 'shop.view', 'files.upload', 'jobs.submit'],
@@ -84,12 +90,18 @@ export type Principal = Readonly<z.infer<typeof Principal>>;
 export const OWNER: Principal = { kind: 'owner' };
 export const V1_CLIENT: Principal = { kind: 'v1' };
 
-/** Marks an authenticated request to `/api/v1`, which is limited by its role and also keeps records only. */
+/**
+ * Marks an authenticated request as coming through `/api/v1`. Its role still limits it, and it can also only
+ * keep records, never move a machine.
+ */
 export const viaV1 = (principal: Principal): Principal =>
   principal.kind === 'v1' ? principal : { ...principal, via: 'v1' };
 export const usesV1 = (principal: Principal): boolean => principal.kind === 'v1' || principal.via === 'v1';
 
-/** Whom a write is attributed to. Without a principal, it is the workstation's own and is not restricted. */
+/**
+ * Whom a write is attributed to. A write without a principal comes from the workstation itself, and is not
+ * restricted.
+ */
 export type Author = Readonly<{ operator?: string | undefined; principal?: Principal | undefined }>;
 
 /** A user's or token's id, `owner` or `v1`. Generated ids have distinct prefixes, so this is unique. */
@@ -110,7 +122,7 @@ export const canSignIn = ({ hasPassword, hasPin }: Pick<User, 'hasPassword' | 'h
 export const requiresSignIn = (shop: Pick<AccessTables, 'users'>): boolean =>
   [...shop.users.values()].some(canSignIn);
 
-/** Null for a removed person, a revoked token and the v1 client. */
+/** A principal's role, or its token's scope. Null for a removed person, a revoked token and the v1 client. */
 export function scopeOf(shop: AccessTables, principal: Principal): Scope | null {
   if (principal.kind === 'user') return shop.users.get(principal.id)?.role ?? null;
   if (principal.kind === 'token') return shop.tokens.get(principal.id)?.scope ?? null;
@@ -134,7 +146,10 @@ export function nameOf(shop: AccessTables, principal: Principal): string {
 }
 
 const NONE: readonly Permission[] = [];
-/** The v1 client's writes are allowed one by one instead; see `missingPermission`. */
+/**
+ * The v1 client's permissions cover only reading. Its writes are allowed command by command; see
+ * `missingPermission`.
+ */
 const V1: readonly Permission[] = ['own.view', 'shop.view'];
 
 /** Empty for a removed person, a revoked token, and the v1 client while v1 is turned off. */

@@ -3,7 +3,7 @@ import { logAccessEvent } from './actor.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 
-/** Turns `/api/v1` off. Call it when sign-in is turned on, since that API would be a way round it. */
+/** Turns `/api/v1` off. Call this when sign-in is turned on, since that API would let anyone bypass it. */
 export function closeOpenApi(draft: Draft, meta: Meta): void {
   if (!draft.settings.v1Enabled) return;
   draft.put('settings', { ...draft.settings, v1Enabled: false });

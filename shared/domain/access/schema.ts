@@ -9,7 +9,10 @@ export const ROLES = ['admin', 'operator', 'submitter', 'viewer'] as const;
 export const Role = z.enum(ROLES);
 export type Role = z.infer<typeof Role>;
 
-/** The APIs that PrintRaft imitates for other programs. A token with one of these scopes opens nothing else. */
+/**
+ * The APIs that PrintRaft imitates for other programs. A token with one of these scopes can use only that
+ * API.
+ */
 export const INTEGRATIONS = ['slicer', 'spoolman'] as const;
 export type Integration = (typeof INTEGRATIONS)[number];
 
@@ -48,7 +51,10 @@ export type Token = RecordOf<typeof tokenFields>;
 /** What a removed person or a revoked token was called, under the id that their jobs and orders still have. */
 export const formerNameFields = { id: managed(z.string()), name: managed(z.string()) };
 
-/** Computed by the workstation that received the plaintext. The state machine does not interpret it. */
+/**
+ * The hash of a password, PIN or token. The workstation that received the plaintext computes it, and the
+ * state machine only stores it.
+ */
 export const Hash = z.string().regex(/^[\x21-\x7e]{1,512}$/);
 
 export const credentialFields = {

@@ -21,14 +21,16 @@ export function* logActivity(
   if (event !== null && !changes.some(({ table }) => table === 'printers'))
     changes.push({ after: {}, before: {}, id: event.printer, table: 'printers' });
   const id = String(draft.archiveLength('activity') + 1);
-  // An undo finds a ledger's rows through their spool, even if its weight has stayed the same.
+  // An undo finds a ledger's rows through their spool, so the spool is listed even if its weight has stayed
+  // the same.
   for (const { table, id: spool } of draft.touched()) {
     const isNamed = table === 'ledgers' && draft.get(table, spool)?.rows.some((row) => row.activity === id);
     if (isNamed && !changes.some((change) => change.table === 'spools' && change.id === spool))
       changes.push({ after: {}, before: {}, id: spool, table: 'spools' });
   }
   const undoes = command.type === 'activity.undo' && typeof command.id === 'string' ? command.id : null;
-  // Undoing a count may only take back parts that orders have set aside, and those are not logged.
+  // The undo of a count may change only the parts that orders have set aside, which are not logged. An empty
+  // change makes it appear anyway.
   const [undone] = changes.length === 0 ? (draft.getArchived('activity', undoes)?.changes ?? []) : [];
   if (undone?.table === 'parts' && draft.hasTouched(['orders']))
     changes.push({ after: {}, before: {}, id: undone.id, table: 'parts' });
@@ -60,7 +62,7 @@ function nameIn(
   command: SingleCommand | InternalCommand,
   [change]: readonly ActivityChange[],
 ): string {
-  // The file's record stays if someone else has it too.
+  // The name is read directly, because the log has no change for a file that another sender keeps.
   if (command.type === 'file.delete') return draft.original('files', command.id)?.name ?? '';
   const task = change?.table === 'tasks' ? draft.get('tasks', change.id) : undefined;
   if (task !== undefined) return `${task.name} (${draft.get('printers', task.printer)?.name ?? ''})`;
@@ -80,7 +82,10 @@ function orderNameIn(
   return (table === 'orders' ? draft.get(table, id)?.customer : draft.get(table, id)?.name) ?? '';
 }
 
-/** What the operator wrote, for the commands that ask, or called a file in a watched folder. */
+/**
+ * The note or reason that the operator gave, if the command has one, or the name of a file from a watched
+ * folder.
+ */
 function noteOf(command: SingleCommand | InternalCommand): string | null {
   if (command.type === 'spool.weigh') return command.note;
   if (command.type === 'folder.import') return command.name;

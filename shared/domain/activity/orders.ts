@@ -10,7 +10,7 @@ export const orderTableOf = (action: string) => TABLES.get(action.split('.')[0] 
 
 /**
  * The change to the record that the command acted on, if there is one.
- * @param action for an undo, the command at the start of its chain
+ * @param action for an undo, the action of the command that was first undone
  */
 export const subjectOf = ({ changes }: Pick<Activity, 'changes'>, action: string) =>
   changes.find(({ table }) => table === orderTableOf(action));

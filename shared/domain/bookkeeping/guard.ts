@@ -1,6 +1,7 @@
 /**
- * Keeps the clients that only keep records away from the machines: `/api/v1` and the Spoolman API, whatever their
- * credential. `apply` judges what such a command has changed, so a new command needs no check of its own.
+ * Keeps the clients that only keep records from affecting the machines. Those clients are `/api/v1` and the
+ * Spoolman API, whatever their credential. `apply` checks what such a command has changed, so a new command
+ * needs no check of its own.
  */
 import type { InternalCommand, SingleCommand } from '../commands.ts';
 import { edit, NO_PARAMS, refuse } from '../handler.ts';
@@ -23,7 +24,10 @@ type AnyCommand = SingleCommand | InternalCommand;
 export const isBookkeeping = ({ type }: AnyCommand, meta: Meta): boolean =>
   isFromV1(meta) || type.startsWith('spoolman.');
 
-/** The commands and fields that a printer's token may send. Anyone who can open its Mainsail can read the token. */
+/**
+ * The commands and fields that a printer's Spoolman token may send. They are few, because anyone who can open
+ * the printer's Mainsail page can read the token.
+ */
 const OPEN_TO_PRINTERS: Readonly<Partial<Record<AnyCommand['type'], readonly string[]>>> = {
   'spoolman.use': ['id', 'mg', 'ng', 'isLength'],
   'spoolman.saveField': ['field'],
@@ -50,7 +54,8 @@ export function checkPrinterToken(draft: Draft, command: AnyCommand, meta: Meta)
  * a printer, or lead to a start, and otherwise null.
  */
 export function guardPrinters(draft: Draft, command: AnyCommand, meta: Meta): CommandResult | null {
-  // Filament that was used is gone, and Moonraker would repeat a refused report for ever.
+  // A report of used filament is always accepted. The filament is gone anyway, and Moonraker would repeat a
+  // refused report for ever.
   if (command.type === 'spoolman.use' && command.mg >= 0) return null;
   const touched = draft.touched();
   const edited: Id[] = [];
@@ -100,7 +105,7 @@ function mayReachPrinter(draft: Draft, { table, id, before }: Touched): boolean 
   return table === 'printers' && !isConnected(before) && isConnected(draft.get(table, id));
 }
 
-/** The tables that decide how much filament each job can have. */
+/** The tables that decide how much filament each job can use. */
 const STOCK_TABLES: readonly TableName[] = ['filaments', 'spools', 'jobs'];
 
 /**
@@ -118,7 +123,9 @@ const PHYSICAL_FIELDS = [
   'diameterUm',
 ] as const satisfies (keyof Filament)[];
 
-/** The filament's spools in connected printers, if what can be printed with it has changed. */
+/**
+ * The filament's spools in connected printers, if the command has changed its material, colour or diameter.
+ */
 function spoolsMadeDifferent(draft: Draft, { id, before }: Extract<Touched, { table: 'filaments' }>): Id[] {
   const after = draft.get('filaments', id);
   if (before === undefined || PHYSICAL_FIELDS.every((name) => isSameValue(before[name], after?.[name])))
@@ -131,8 +138,8 @@ function spoolsMadeDifferent(draft: Draft, { id, before }: Extract<Touched, { ta
 }
 
 /**
- * Returns a start that `job.dispatch` accepts with the draft's changes but not without them, or null. The draft may
- * have changed only the stock, and jobs without a file.
+ * Returns a start that `job.dispatch` accepts with the draft's changes but not without them, or null. It
+ * assumes that the draft has changed only filament stock, and jobs without a file.
  * @param now epoch ms
  */
 function newStart(draft: Draft, now: number): Readonly<{ job: Id; printer: Id }> | null {
@@ -144,7 +151,7 @@ function newStart(draft: Draft, now: number): Readonly<{ job: Id; printer: Id }>
   const jobs = [...draft.openJobs()].filter((job) => jobBlock(job) === null && waitingCopies(job) > 0);
   const before = factsIn(draft.unchanged());
   const after = factsIn(draft);
-  // Every workstation must return the same start.
+  // The lists are sorted so that every workstation returns the same start.
   for (const list of [printers, jobs]) list.sort(inIdOrder);
   for (const job of jobs)
     for (const printer of printers)

@@ -51,8 +51,8 @@ class Meter {
   }
 
   /**
-   * The use per week. Something new is averaged over the time since it was added, but over at least a week: 600 g in 2
-   * weeks is 300 g, and 600 g in 2 days is 600 g.
+   * The use per week. Something new is averaged over the time since it was added, but over at least a week:
+   * 600 g in 2 weeks is 300 g a week, and 600 g in 2 days is 600 g a week.
    */
   rates(now: number): Rates {
     return [...this.#used].map(([id, used]) => [
@@ -88,7 +88,10 @@ export function* recentUse(shop: State, now: number): Generator<undefined, Recen
   return { filaments: filaments.rates(now), parts: parts.rates(now) };
 }
 
-/** The bought parts of the last week's deliveries, without the archive. In a busy shop, the live orders cover only some days. */
+/**
+ * A quick estimate of the weekly use of bought parts, from the live orders alone. In a busy shop those cover
+ * only a few days, and the use is scaled up to a week.
+ */
 export function latestUse({ orders }: Pick<Shop, 'orders'>, now: number): RecentUse {
   const closed = [...orders.values().filter(isClosed)];
   const oldest = closed.reduce((at, { deliveredAt }) => Math.min(at, deliveredAt ?? at), now);

@@ -5,16 +5,18 @@ import { USUAL_SPOOL_MG, usualSpoolMg } from '../spools/usual-spool.ts';
 import { shortagesOf, stockOf } from '../spools/stock.ts';
 import type { RecentUse } from './recent-use.ts';
 
-/** Something is listed once its stock lasts less than 2 weeks, with enough to order to last for 4. */
+/**
+ * A filament or part is listed once its stock would last less than 2 weeks. The suggested amount lasts for 4.
+ */
 const WARNING_WEEKS = 2;
 const SUPPLY_WEEKS = 4;
 
 type Level = Readonly<{
-  /** What open work leaves of the stock. Negative if it lacks some. */
+  /** The stock that is left once open work has had its share. Negative if there is too little. */
   free: number;
   perWeek: number;
   reorderBelow: number;
-  /** A spool or a pack. */
+  /** The amount in one spool or pack. */
   packSize: number;
   onOrder: number;
 }>;
@@ -22,7 +24,7 @@ type Level = Readonly<{
 type Subject =
   | Readonly<{ kind: 'filament'; filament: Filament }>
   | Readonly<{ kind: 'part'; part: Part }>
-  /** Waiting jobs want it, and the shop has never had it. */
+  /** A material and colour that waiting jobs need, and that the shop has no filament record for. */
   | Readonly<{ kind: 'material'; material: string; colour: string | null }>;
 
 /** Amounts are pieces for a part, and otherwise milligrams. */
@@ -49,7 +51,7 @@ function purchaseOf<const S extends Subject>(subject: S, level: Level) {
 const spoolsOf = ({ spools }: Pick<Shop, 'spools'>, { id }: Pick<Filament, 'id'>) =>
   [...spools.values()].filter(({ filament }) => filament === id);
 
-/** The spools that were ordered, less those that have been added since. */
+/** How many spools are still to arrive: those that were ordered, less those that have been added since. */
 export const spoolsOnOrder = (shop: Pick<Shop, 'spools'>, { id, ordered }: Filament): number => {
   if (ordered === null) return 0;
   const arrived = spoolsOf(shop, { id }).filter(({ createdAt }) => createdAt > ordered.at);
@@ -95,12 +97,12 @@ export function filamentToBuy(shop: Inventory, use: RecentUse): Purchase[] {
 }
 
 /**
- * Whether more of a bought part was shipped than was in stock, with nothing on order to explain it. The count was then
- * wrong, and the next purchase need not make up for it.
+ * Whether more of a bought part was shipped than was in stock, with nothing on order to explain it. In that
+ * case the count was wrong, and the next purchase need not make up for it.
  */
 const isMiscounted = (bought: Part['bought']) => bought !== null && bought.stock < 0 && bought.onOrder === 0;
 
-/** Sets how many of a bought part are on order. */
+/** Returns the command that sets how many of a bought part are on order. */
 export function putOnOrder({ id, bought }: Part, onOrder: number) {
   return {
     type: 'part.edit',
@@ -116,7 +118,8 @@ export function partsToBuy(shop: Pick<Shop, 'parts' | 'orders'>, use: RecentUse)
     if (part.bought === null || part.bought.retired) return [];
     const { reorderBelow, packSize, onOrder, stock } = part.bought;
     const wanted = (needed ??= boughtPartsNeeded(shop.orders.values())).get(part.id) ?? 0;
-    // Parts that were shipped before their delivery was recorded come out of that delivery.
+    // If parts were shipped before their arrival from the supplier was recorded, they are taken out of that
+    // delivery.
     const owed = isMiscounted(part.bought) ? 0 : Math.max(0, -stock);
     const free = boughtLevel(part.bought, wanted).onHand - wanted - owed;
     const perWeek = rates.get(part.id) ?? 0;

@@ -1,4 +1,6 @@
-/** The command that answers the questions of `questions.ts` about one product. */
+/**
+ * The command that answers one product's open questions about order lines. `orders/questions.ts` asks them.
+ */
 import { z } from 'zod';
 import { distinct, distinctBy } from '../../lib/arrays.ts';
 import { omitUndefined } from '../fields.ts';
@@ -104,7 +106,8 @@ function answerOption(resolve: ResolvePart, product: Product, answer: OptionAnsw
     if ('code' in next) return next;
     state = next;
   }
-  // A part that a value adds gets the colour, material and text options of the parts that it is an alternative to.
+  // If a value adds a part, such as a large mug, the colour, material and text options of its alternatives
+  // apply to it too.
   const added = [...state.parts.keys()].slice(product.parts.length);
   const options = product.options.map((sibling) =>
     sibling.kind !== 'parts' && sibling.parts.some((position) => state.option.parts.includes(position))

@@ -1,4 +1,4 @@
-/** The bought parts that a product takes, such as magnets. */
+/** The bought parts that go into a product, such as magnets. */
 import { z } from 'zod';
 import { addTo } from '../../lib/maps.ts';
 import type { BoughtQuantity } from '../parts/bought-schema.ts';
@@ -17,7 +17,10 @@ function totalsOf(entries: Iterable<BoughtQuantity>): BoughtQuantity[] {
   return [...totals].map(([part, quantity]) => ({ part, quantity }));
 }
 
-/** A part that is listed twice gets the sum of its quantities. */
+/**
+ * Checks that each part exists and is a bought one. A part that is listed twice gets the sum of its
+ * quantities.
+ */
 export function resolveBoughtParts(
   draft: Draft,
   given: readonly BoughtQuantity[],

@@ -50,7 +50,7 @@ export const ChoiceInput = z.object({
   }),
 });
 
-/** The fields of `job.create` that print a choice, apart from its colours. */
+/** The `job.create` fields for a job that prints a choice, apart from its colours. */
 export function jobInputsOf(draft: Draft, choice: PartChoice) {
   const { part, material } = choice;
   const { fileId = null, plateIndex = null, filaments = [] } = defaultPlate(libraryOf(draft), choice) ?? {};
@@ -100,8 +100,9 @@ export function resolveChoice(
 }
 
 /**
- * Points a choice at the part that now has its plate or model, after a merge or a split. It never changes version in
- * this way. It keeps naming the old version's file, so that an undo can lead it back.
+ * Points a choice at the part that now has its plate or model, after a merge or a split. This never moves the
+ * choice to another version of its own part. The choice keeps its `fileId`, so that an undo can find the
+ * original part again.
  * @param before as for `partOfModel`
  */
 export function withCurrentPart<T extends PartChoice | OrderLine>(
@@ -111,7 +112,8 @@ export function withCurrentPart<T extends PartChoice | OrderLine>(
 ): T {
   const named = partOf(draft, choice, choice.part) ?? partOfModel(draft, choice.fileId, choice.part, before);
   const isMoved = named !== undefined && !isVersionOf(libraryOf(draft), named.id, choice.part);
-  // If version 3 is undone, the file may be version 1's, and the choice belongs with version 2.
+  // The file may belong to an old version of the other part. If that part's version 3 is undone, a choice
+  // with version 1's file belongs with version 2.
   const part = isMoved ? latestVersion(libraryOf(draft), named.id) : getPart(draft, choice.part);
   return { ...choice, part: part?.id ?? choice.part };
 }

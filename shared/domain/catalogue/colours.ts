@@ -1,4 +1,7 @@
-/** The material and colours that a line or a product asks for, and that an item fixes when it is ordered. */
+/**
+ * The material and colours that a line or a product asks for. An order's item keeps those that it had when it
+ * was ordered.
+ */
 import { distinct, lowestBy } from '../../lib/arrays.ts';
 import {
   colourHex,
@@ -56,14 +59,16 @@ export function wantedBy(library: Library, choice: Choice, anyColour: boolean): 
   });
 }
 
-/** The item as it was ordered, before any parts could decide its colours. */
+/**
+ * The item as it was ordered, before any parts were set aside or shipped, since those can decide its colours.
+ */
 export const withoutParts = (item: OrderItem): OrderItem => ({ ...item, allocated: [], shipped: [] });
 
 export const requiredColour = ({ colour, colourRequired }: Wanted) => (colourRequired ? colour : null);
 
 /**
- * The material and colours that an item takes from its plate and then keeps, even if the plate changes. Empty until its
- * part has a plate.
+ * The material and colours that an item copies from its plate and then keeps, even if the plate changes.
+ * Empty until its part has a plate.
  */
 export function fixedColoursOf(library: Library, choice: Choice, anyColour: boolean) {
   if (defaultPlate(library, choice) === undefined) return {};
@@ -72,13 +77,19 @@ export function fixedColoursOf(library: Library, choice: Choice, anyColour: bool
   return { material: wanted[0]?.material ?? null, colour: colours[0] ?? null, colours };
 }
 
-/** Fixes the colours of an item that was ordered before its part had a plate, or in an earlier release. */
+/**
+ * Stores the plate's colours on an item that has none yet, because it was ordered before its part had a
+ * plate, or in an earlier release.
+ */
 export const withFixedColours = (library: Library, item: OrderItem, anyColour: boolean): OrderItem => ({
   ...item,
   ...fixedColoursOf(library, withoutParts(item), anyColour),
 });
 
-/** Gives the visible filaments of a part these colours, from the main one on. Null leaves one as it is. */
+/**
+ * Gives a choice's visible filaments these colours, the main one first. A null leaves that filament's colour
+ * as it is.
+ */
 export function withColours<T extends PartChoice>(choice: T, colours: Colours): T {
   const current = coloursOf(choice);
   const length = Math.max(current.length, colours.length);
@@ -86,7 +97,8 @@ export function withColours<T extends PartChoice>(choice: T, colours: Colours): 
 }
 
 /**
- * Reads `Blue/Red` and `/Red`. Other separators count only between known colours, since Salt & Pepper is one colour.
+ * Splits a text into colours: `Blue/Red`, or `/Red` for the second filament only. Other separators count only
+ * between known colours, since "Salt & Pepper" is one colour.
  */
 export function parseColours(text: string): Colours {
   const listed = text.split(isHyphenatedList(text) ? '-' : /[&+,]| [au]nd /i);
@@ -96,7 +108,10 @@ export function parseColours(text: string): Colours {
 
 const filamentCount = (library: Library, choice: PartChoice) => wantedBy(library, choice, false).length;
 
-/** Blue/Red is two colours if one of the parts shows as many filaments. Otherwise it is the name of a two-tone filament. */
+/**
+ * Splits "Blue/Red" into two colours if one of the parts has at least two visible filaments. Otherwise it
+ * stays whole, as the name of a two-tone filament.
+ */
 export function splitColoursFor(library: Library, parts: readonly PartChoice[], colours: Colours): Colours {
   const split = colours.length === 1 ? parseColours(colours[0] ?? '') : [];
   const isKnown = (choice: PartChoice) =>
@@ -106,8 +121,8 @@ export function splitColoursFor(library: Library, parts: readonly PartChoice[], 
 }
 
 /**
- * A product's parts in the colours of a line. The colours go to the parts that have none of their own, or to all if
- * each has one.
+ * Gives a product's parts the colours of a line. Only the parts without a colour of their own change, unless
+ * every part has one: then they all change.
  */
 export function inColours<T extends PartChoice>(library: Library, parts: readonly T[], given: Colours): T[] {
   const uncoloured = given.length === 0 ? [] : lowestBy(parts, ({ colour }) => Number(colour !== null));
@@ -120,8 +135,8 @@ export function inColours<T extends PartChoice>(library: Library, parts: readonl
 }
 
 /**
- * Maps a product's colours to a line's across its parts: with Blue/Red, a black base with a white lid becomes a blue
- * base with a red lid. Undefined unless there are as many of each.
+ * Maps a product's colours to a line's across its parts: with Blue/Red, a black base with a white lid becomes
+ * a blue base with a red lid. Undefined unless the product and the line have the same number of colours.
  */
 function colourMapping(library: Library, parts: readonly PartChoice[], colours: Colours) {
   if (colours.length < 2 || parts.length < 2) return undefined;
@@ -145,9 +160,9 @@ export function inEachColour(library: Library, { parts, colours, options }: Prod
 }
 
 /**
- * Returns a function that sets a filament's `otherColours`: the shades that would pass for its colour, but in which the
- * part is sold separately. Galaxy Black will do for Black, unless the part is sold in both.
- * @param products at least those that have the part
+ * Returns a function that sets a filament's `otherColours`: the shades that would pass for its colour, but in
+ * which the part is sold separately. Galaxy Black will do for Black, unless the part is sold in both.
+ * @param products must include every product that has the part
  */
 export function otherColoursMarker(part: Id, products: Iterable<Product>) {
   const sold = [...products].flatMap(({ retired, parts, colours, options }) =>
@@ -173,7 +188,7 @@ export function otherColoursMarker(part: Id, products: Iterable<Product>) {
   };
 }
 
-/** Accepts the parts that a choice can use. */
+/** Returns a filter for the finished parts whose material and colours suit a choice. */
 export const usableBy = (
   library: Library,
   choice: Choice,

@@ -78,36 +78,39 @@ export type Ordered = Readonly<{
   sku?: string | null;
   colour?: string | null;
   colours?: Colours;
-  /** Whether a person has said that its texts are printed just as they are. */
+  /** Whether a person has said that the line's texts are to be printed just as they are, on every unit. */
   sameOnAll?: true | undefined;
 }>;
 
-/** Something that nobody has explained. An empty `value` means that the line has none, although it needs one. */
+/**
+ * Something on a line that a person has to explain. An empty `value` means that the line lacks a value that
+ * it needs.
+ */
 export type Unknown =
   | Readonly<{ type: 'option'; option: string; value: string }>
   | Readonly<{ type: 'value'; option: ProductOption; value: string }>
   | Readonly<{ type: 'combination' }>
   /** The text may be a list of these entries. */
   | Readonly<{ type: 'texts'; value: string; entries: readonly string[] }>
-  /** The text, such as "No thanks", may mean that the buyer wants none. */
+  /** The text, such as "No thanks", may mean that the buyer wants no text. */
   | Readonly<{ type: 'declined'; option: ProductOption; value: string }>;
 
 export type ChosenPart = Product['parts'][number] &
   Readonly<{
-    /** In the product's `parts`. */
+    /** The part's position in the product's `parts`. */
     position: number;
-    /** The buyer's text that goes on it, under the product's name for the option. */
+    /** The buyer's texts that go on the part, each under the product's name for its option. */
     texts: readonly OrderedValue[];
-    /** For its template: the texts and choices whose option has a `parameter`. */
+    /** The values for the part's template: the texts and choices whose option has a `parameter`. */
     parameters: readonly Readonly<{ name: string; value: string }>[];
   }>;
 
 export type Configuration = Readonly<{
-  /** What its values mean. Empty while anything is unknown. */
+  /** What the line's values mean. Empty while anything is unknown. */
   choices: readonly Choice[];
   /** Empty once the line can be made. */
   unknown: readonly Unknown[];
-  /** For one unit of the line. Empty while anything is unknown. */
+  /** The parts for one unit of the line. Empty while anything is unknown. */
   parts: readonly ChosenPart[];
   /** The line's values, with the buyer's text marked. */
   values: readonly LineValue[];
@@ -120,7 +123,7 @@ export const isMainColour = ({ kind, parts, filament }: ProductOption): boolean 
 
 const colourValue = (colour: string): OptionValue => ({ ...PLAIN_VALUE, value: colour, colour });
 
-/** A product's options, including the one that its `colours` stand for. */
+/** A product's options, including the colour option that its `colours` are short for. */
 export function optionsOf({
   options,
   colours,
@@ -148,8 +151,8 @@ function listedValue({ kind, values }: ProductOption, value: string): OptionValu
 const only = <T>(items: readonly T[]): T | undefined => (items.length === 1 ? items[0] : undefined);
 
 /**
- * Finds the option that each value is for. A value's position counts only if a person has given an option that name,
- * such as `Option 1`.
+ * Finds the option that each value is for. A value without an option name is matched by its position only if
+ * a person has given an option a name such as `Option 1`.
  */
 export function assignOptions(
   context: OptionContext,
@@ -173,7 +176,7 @@ export function assignOptions(
     ({ option }, position) =>
       option === '' && options.find((candidate) => isCalled(candidate, nameAt(position))),
     ({ option }) => isPersonalisation(option) && (only(ofKind('text', PERSONALISATION)) ?? PERSONALISATION),
-    // Only a person can say which of two colours goes where.
+    // A colour is matched only if the line has just one. With two, a person has to say which goes where.
     (ordered) =>
       ordered === only(values.filter((other) => !found.has(other) && isColour(other))) &&
       only(ofKind('colour', MAIN_COLOUR)),
@@ -185,14 +188,15 @@ export function assignOptions(
   for (const rule of rules)
     for (const [position, ordered] of values.entries()) {
       const option = found.has(ordered) ? undefined : rule(ordered, position);
-      // A store lists each ticked box of a field by itself, under the same name.
+      // An option can get several values, because a store lists each ticked box of a field separately, under
+      // the same name.
       if (option && (isFree(option) || option.kind === 'nothing' || isCalled(option, ordered.option)))
         found.set(ordered, option);
     }
   return { options, found };
 }
 
-/** Whether a value names just the material that all the parts are in anyway. */
+/** Whether a value names the material that all the product's parts are made of anyway. */
 const isMadeOf = (library: Library, { parts }: Configurable, value: string) =>
   parts.every((part) => {
     const material = wantedBy(library, part, false)[0]?.material ?? null;
@@ -211,7 +215,10 @@ function meaningOf(context: OptionContext, product: Configurable, option: Produc
   return colour === undefined ? undefined : colourValue(colour);
 }
 
-/** Plugins write several ticked boxes as one value, such as "Hook, Lid". That is so only if the option lists each of them. */
+/**
+ * The option's entries that a value means. Plugins write several ticked boxes as one value, such as "Hook,
+ * Lid". It is read that way only if the option lists each of them.
+ */
 function meaningsOf(context: OptionContext, product: Configurable, option: ProductOption, value: string) {
   const entry = meaningOf(context, product, option, value);
   if (entry !== undefined || option.kind !== 'parts') return entry && [entry];
@@ -221,7 +228,7 @@ function meaningsOf(context: OptionContext, product: Configurable, option: Produ
   return ticked.every((box) => box !== undefined) ? ticked : undefined;
 }
 
-/** Whether leaving the option out would be a guess. */
+/** Whether a line must give a value for the option, because PrintRaft would otherwise have to guess. */
 function needsValue(option: ProductOption, colours: Colours): boolean {
   const { kind, parts, values, parameter, filament } = option;
   if (kind === 'text' || kind === 'nothing') return false;
@@ -252,7 +259,9 @@ function missingTextOption(
   );
 }
 
-/** A line's own colour is a value of the colour option too, so that its variant is found. */
+/**
+ * Treats a line's own `colour` as a value of the colour option, so that the variant for that colour is found.
+ */
 function lineColourChoice(
   options: readonly ProductOption[],
   [colour]: Colours,
@@ -286,7 +295,8 @@ export function configure(context: OptionContext, product: Configurable, ordered
     }
     return { option: orderedValue.option, value, ...(option?.kind === 'text' && { isText: true }) };
   });
-  // While an option is unknown, none is reported as missing, since it may be the same one under another name.
+  // While the line has an unknown option, no option is reported as missing, since the unknown one may be the
+  // same option under another name.
   const given = new Set(unknown.some(({ type }) => type === 'option') ? options : found.values());
   const sku = valueKey(ordered.sku ?? '');
   const variant = product.variants && variantWithSku(product.variants, sku);

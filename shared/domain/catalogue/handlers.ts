@@ -39,8 +39,8 @@ const ProductParts = z
   .meta({ description: 'Empty for a product that is made by hand, from a file for each line.' });
 
 /**
- * A choice that is listed twice gets the sum of its quantities.
- * @param keepsRepeats whether it stays twice instead, because options tell the two apart
+ * Resolves a product's parts. A choice that is listed twice gets the sum of its quantities.
+ * @param keepsRepeats whether to keep both entries instead, because options tell them apart
  */
 function resolveParts(
   draft: Draft,
@@ -68,7 +68,10 @@ const CONTENTS = {
 
 type Contents = Pick<Product, 'parts' | 'boughtParts' | 'options'>;
 
-/** Sorts the given parts into printed and bought ones. A list that gets nothing stays as it is in `old`. */
+/**
+ * Sorts the given parts into printed and bought ones. If either kind is not given, the product keeps its list
+ * from `old`.
+ */
 function resolveContents(
   draft: Draft,
   parts: z.output<typeof ProductParts> | undefined,
@@ -117,12 +120,15 @@ function checkSkus(draft: Draft, product: Product): CommandResult | null {
   return null;
 }
 
-/** A product must fit into one command of 600 KB, so that it can be sent back and restored from an export. */
+/**
+ * A product must fit, with room to spare, into one command of 600 KB, so that a client can send it back and
+ * an export can restore it.
+ */
 const MAX_PRODUCT_BYTES = 500 * 1024;
 
 /**
- * Refuses a product that is too large. The commands' schemas cannot limit it alone, because answering questions about
- * order lines adds to a product over time.
+ * Refuses a product that is too large. The commands' schemas are not enough, because answering questions
+ * about order lines adds to a product over time.
  */
 function checkSize(product: Product): CommandResult | null {
   const { name, parts, options, variants } = product;
@@ -135,10 +141,13 @@ function checkSize(product: Product): CommandResult | null {
   return isTooLarge ? refuse({ code: 'tooManyOptions', params: { name } }) : null;
 }
 
-/** Returns a refusal if a part that the product takes back into use has lost its plates, otherwise null. */
+/**
+ * Returns a refusal if a part that is being added to the product, or restored with it, has lost its plates.
+ * Otherwise returns null.
+ */
 function checkFiles(draft: Draft, product: Product): CommandResult | null {
   const old = draft.get('products', product.id);
-  // An imported product may come before its files.
+  // A new product is not checked, because an import may add it before its files.
   if (old === undefined) return null;
   const deleted = product.parts
     .filter(({ part }) => old.retired || !old.parts.some((entry) => entry.part === part))

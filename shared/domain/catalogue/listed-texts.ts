@@ -11,44 +11,65 @@ const SEPARATOR_RANKS = [
   String.raw`[&+]| (?:[au]nd|et|y) `,
   String.raw`(?<=\p{L}) [-–—•·] (?=\p{L})`,
 ];
-/** Each separator together with the more certain ones, so that `Emma & Tom, Liam & Jo` can be 2 entries or 4. */
+/**
+ * A pattern for each rank that includes the more certain ranks, so that `Emma & Tom, Liam & Jo` can be read
+ * as 2 entries or as 4.
+ */
 const SEPARATORS = SEPARATOR_RANKS.map(
   (_, rank) => new RegExp(SEPARATOR_RANKS.slice(0, rank + 1).join('|'), 'iu'),
 );
-/** These suggest a list whatever the quantity, unlike the slashes of a date or the comma of "Acme, Inc.". */
+/**
+ * These separators suggest a list whatever the quantity. The slashes of a date and the comma of "Acme, Inc."
+ * are excluded.
+ */
 const PLAIN_SEPARATOR = /[\n;；|、，]|\/(?!\d)|,(?! ?(?:inc|ltd|llc|jr|sr)\b)/i;
 /** "Emma & Liam" on 4 tags may mean 2 tags each. On 50 wedding favours, it is one text. */
 const JOINER = /[&+]| [au]nd /i;
 const MAX_UNITS_PER_JOINED_ENTRY = 2;
 
-/** Word's bullet is pasted as U+F0B7. The stars of `*Ida*` are an ornament. */
+/**
+ * A bullet at the start of an entry. Word's bullet is pasted as U+F0B7. The stars of `*Ida*` are an ornament,
+ * not a bullet.
+ */
 const BULLET = /^(?:[•·◦▪‣●→\uf0b7]|(?:[-–—*>]\s*(?=\p{L})|-\s+(?=[\d"“„]))(?!.*[-–—*<]$))\s*/u;
 const INLINE_BULLET = /(?=[•◦▪‣●])/;
 
 const HEADING = /^(?:names?|namen) ?:/gim;
 const TRAILING_SEPARATOR = /(?: ?[,;|/&])?(?: [au]nd)?$/;
 
-/** Such as `1.`, `1)`, `(1)`, `#1`, `1 -`, `a)`, `①` or an emoji's keycap. */
+/** An entry's number, such as `1.`, `1)`, `(1)`, `#1`, `1 -`, `a)`, `①` or a keycap emoji. */
 const MARK = String.raw`(?:[#(]?(\d{1,3})(?:\.\)|[.):]| ?[-–])(?!\d)|#(\d{1,3})(?!\d)|\(?([a-z])\)|([①-⑳])|(\d)\ufe0f?\u20e3)`;
 const marksLike = (source: string) => new RegExp(String.raw`(?<=^|[\s,;|/])${source}`, 'giu');
 const NUMBERING = marksLike(MARK);
-/** "Name 1:" and a bare "1" number a list only if several were ordered. On one sign, "Line 1:" says where a text goes. */
+/**
+ * "Name 1:" and a bare "1" count as a list's numbers only if several units were ordered. On a single sign,
+ * "Line 1:" says where a text goes.
+ */
 const LOOSE_NUMBERINGS = [
   marksLike(String.raw`\p{L}{2,12} ?#?(\d{1,3}) ?[:=–-](?!\d)`),
   marksLike(String.raw`(\d{1,3})(?:st|nd|rd|th) ?:`),
   marksLike(String.raw`(\d{1,3})(?= \p{L})`),
 ];
 const LEADING_NUMBER = new RegExp(String.raw`^${MARK}\s?(?=\S)`, 'iu');
-/** The first entry of a list whose numbers are to be printed: a shirt's "#7 Ida", a trophy's "1. Platz", or a cake's "1. Geburtstag". */
+/**
+ * Matches a text whose number is meant to be printed: a shirt's "#7 Ida", a trophy's "1. Platz", or a cake's
+ * "1. Geburtstag".
+ */
 const OWN_NUMBER =
   /^(?:#(?!1(?!\d))\d|\d+\. ?(?:platz|preis|rang|advent|geburtstag|hochzeitstag|schultag|kommunion|weihnachten)\b)/i;
-/** A buyer who orders 1 tag may still number its name, as in "1. Ida". "1. FC Köln" and "1. Mai 2031" are no such names. */
+/**
+ * A buyer who orders 1 tag may still number its name, as in "1. Ida". This must not match "1. FC Köln" or "1.
+ * Mai 2031".
+ */
 const ONLY_ENTRY = /^\(?1[.)] ?(?!F[CS]V?\b)(\p{L}[\p{L}\p{M}'’ -]*)$/u;
 
 /** Such as `2x Ida` or `Ida x2`. */
 const COUNTED = /^(\d{1,3}) ?[x×] (.+)$|^(.+) \(?[x×] ?(\d{1,3})\)?$/i;
 
-/** Letters and circled numbers count up by their code points. */
+/**
+ * A mark's number. For a letter or a circled number it is the code point, so that consecutive marks still
+ * differ by 1.
+ */
 function numberOf([, ...groups]: RegExpMatchArray): number {
   const mark = groups.find(Boolean) ?? '';
   return /\d/.test(mark) ? Number(mark) : (lowerCase(mark).codePointAt(0) ?? 0);
@@ -56,7 +77,10 @@ function numberOf([, ...groups]: RegExpMatchArray): number {
 
 const cut = (text: string, separator: RegExp) => text.split(separator).flatMap((piece) => piece.trim() || []);
 
-/** The entries of "1. Ida 2. Tom". It takes two numbers in sequence, so "2. Bundesliga" is no list. */
+/**
+ * Splits "1. Ida 2. Tom" into its entries. A list needs two numbers in sequence, so "2. Bundesliga" is not
+ * one.
+ */
 function numberedEntries(text: string, numbering: RegExp): string[] | undefined {
   const marks: RegExpExecArray[] = [];
   for (const mark of text.matchAll(numbering)) {
@@ -73,12 +97,16 @@ function numberedEntries(text: string, numbering: RegExp): string[] | undefined 
       .trim()
       .replace(TRAILING_SEPARATOR, ''),
   );
-  // The numbers of "1 Main St, 2 Main St" are what tells its entries apart.
+  // With a loose numbering, the entries must differ. In "1 Main St, 2 Main St", the numbers belong to the
+  // text.
   const isList = entries.length > 1 && !entries.includes('');
   return isList && (numbering === NUMBERING || distinct(entries).length > 1) ? entries : undefined;
 }
 
-/** "1. FC Köln" keeps its number, unless the other entries have numbers of their own. */
+/**
+ * Removes the entries' bullets or numbers. "1. FC Köln" keeps its number, unless every entry has one and they
+ * differ.
+ */
 function withoutMarks(entries: readonly string[]): string[] {
   const numbers = entries.map((entry) => LEADING_NUMBER.exec(entry)?.[0].trim());
   const isNumbered =
@@ -107,7 +135,10 @@ function multiplied(entries: readonly string[], quantity: number): readonly stri
     : entries;
 }
 
-/** The entries of a text that may be a list, without their numbers or bullets. As many as `quantity`, if it can be read so. */
+/**
+ * Splits a text that may be a list into entries, without their numbers or bullets. A reading that gives
+ * exactly `quantity` entries is preferred.
+ */
 function entriesOf({ value, isText }: LineValue, quantity: number): readonly string[] | undefined {
   if (!isText) return undefined;
   const text = (quantity > 1 ? value.replace(HEADING, '') : value).trim();

@@ -15,7 +15,10 @@ const overlay = (below: Colours, above: Colours): Colours =>
 
 type Target = Pick<ProductOption, 'kind' | 'filament' | 'parts'>;
 
-/** Whether two options would both decide one colour. One for the whole product gives way to one for a part. */
+/**
+ * Whether two options would both set the colour of the same filament. An option for the whole product and one
+ * for a single part do not clash, since the part's option wins.
+ */
 export const setSameColour = (a: Target, b: Target): boolean =>
   a.kind === 'colour' &&
   b.kind === 'colour' &&
@@ -30,8 +33,8 @@ export const haveClashingColours = (a: Choice, b: Choice): boolean =>
   normalizeColour(a.entry.colour) !== normalizeColour(b.entry.colour);
 
 /**
- * Whether the parts already have their own colours, and this is one of them. For a red pot with a white saucer, "Red"
- * names that product, and must not turn the saucer red.
+ * Whether every part has its own colour already, and `wanted` is one of those. For a red pot with a white
+ * saucer, "Red" just describes the product, and must not turn the saucer red.
  */
 export const isAlreadyInColour = (parts: readonly PartChoice[], wanted: string): boolean =>
   parts.every(({ colour }) => colour !== null) &&

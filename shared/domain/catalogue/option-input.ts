@@ -1,4 +1,4 @@
-/** Turns the options of a command into a product's. */
+/** Validates the options in a command, and converts them to the form that a product stores. */
 import { z } from 'zod';
 import { distinct } from '../../lib/arrays.ts';
 import { MaterialName } from '../filaments/schema.ts';
@@ -78,7 +78,9 @@ export function toValue(kind: OptionKind, given: OptionValueInput): OptionValue 
   return { ...PLAIN_VALUE, ...implied, ...omitUndefined(given), value: given.value };
 }
 
-/** An option that chooses between parts has at least those of its values. */
+/**
+ * Converts an option's input. An option of the kind `parts` always includes every part that its values name.
+ */
 export function toOption({ values: given = [], ...fields }: OptionInput): ProductOption {
   const { name, kind, parts = [] } = fields;
   const values = given.map((input) => toValue(kind, input));

@@ -1,9 +1,9 @@
-/** What the names of options say by themselves, and when two spellings are the same. */
+/** What can be told from an option's name alone, and when two spellings are the same. */
 import { lowerCase } from '../letter-case.ts';
 import { memoize } from '../memoize.ts';
 import type { OptionValue, OrderedValue, ProductOption } from './option-schema.ts';
 
-/** Equal for `Base colour`, `base-color` and WooCommerce's `pa_base_color`. */
+/** A key that is equal for `Base colour`, `base-color` and WooCommerce's `pa_base_color`. */
 export const nameKey = memoize((name) =>
   lowerCase(name)
     .replace(/^(?:attribute_)?pa_/, '')
@@ -12,7 +12,10 @@ export const nameKey = memoize((name) =>
     .replace(/^ | ?[:?*]* ?$/g, ''),
 );
 
-/** Equal for values that differ only in letter case and spacing. Punctuation counts, since 1.5 is not 15. */
+/**
+ * A key that is equal for values that differ only in letter case and spacing. Punctuation counts, since 1.5
+ * is not 15.
+ */
 export const valueKey = memoize((value) => lowerCase(value).replace(/\s+/g, ' ').trim());
 
 export const isCalled = (option: ProductOption, name: string): boolean =>
@@ -48,7 +51,10 @@ export const mayBeText = (name: string): boolean =>
     nameKey(name),
   );
 
-/** "Engraving: No thanks" probably asks for no text, whereas "Text: No" is what a sign should say. */
+/**
+ * Whether a text may mean that the buyer wants none. "Engraving: No thanks" probably does, whereas "Text: No"
+ * is what a sign should say.
+ */
 export const isDeclined = ({ option, value }: OrderedValue): boolean =>
   /personn?ali[sz]|engrav|gravur|monogram/i.test(option) &&
   /^(?:no(?:,? thanks)?|none|nein(?:,? danke)?|ohne)$/i.test(value);

@@ -1,4 +1,6 @@
-/** Keeps the positions by which options name their product's parts. */
+/**
+ * Options refer to their product's parts by position. This keeps those positions right when the parts change.
+ */
 import { distinct } from '../../lib/arrays.ts';
 import { isSameValue } from '../canonical.ts';
 import { isSamePlate } from '../parts/schema.ts';
@@ -14,8 +16,8 @@ const isSame = (a: Parts[number], b: Parts[number]) =>
   isSameValue({ ...a, ...NO_PLATE }, { ...b, ...NO_PLATE });
 
 /**
- * Makes a value print exactly these parts. If a mug has one part and Large is given another, the option now chooses
- * between the two, and its other values keep the first.
+ * Makes an option's value print exactly the `wanted` parts. If a mug has one part and Large is given a
+ * different one, the option now chooses between the two, and its other values keep the first.
  * @param chosenElsewhere the positions that other options choose between
  */
 export function withValueParts(
@@ -47,7 +49,8 @@ export function withValueParts(
 }
 
 /**
- * Follows a product's parts to their new positions. An option or a value that has lost all its parts is asked about again.
+ * Updates the options after the product's parts have moved. An option or a value that has lost all its parts
+ * is removed, so that the next order for it raises a question.
  * @param positions for each old position, the new one or -1
  */
 export function withMovedParts(

@@ -6,7 +6,7 @@ import { line, sameText } from '../text.ts';
 export const MAX_OPTIONS = 20;
 export const MAX_OPTION_VALUES = 100;
 export const MAX_OPTION_NAME = 255;
-/** Etsy allows a buyer 1,024 characters. */
+/** The longest value. It is well above the 1,024 characters that Etsy allows a buyer. */
 export const MAX_VALUE = 2_000;
 
 /** A field that the buyer left blank. */
@@ -56,10 +56,10 @@ export type LineValue = Readonly<z.output<typeof LineValue>>;
 
 type WithValues = Readonly<{ values: readonly LineValue[] }>;
 
-/** What the buyer typed, exactly. It must never reach a notification or a log file. */
+/** The texts that the buyer typed, unchanged. They must never reach a notification or a log file. */
 export const buyersTexts = ({ values }: WithValues): LineValue[] => values.filter(({ isText }) => isText);
 
-/** Adds values to a line's. Each replaces a withheld value of the same option. */
+/** Adds values to a line's values. Each replaces a withheld value of the same option. */
 export const withAddedValues = (
   values: readonly OrderedValue[],
   added: readonly OrderedValue[],

@@ -21,14 +21,14 @@ const isByHand = (draft: Draft, { parts, options }: Product) =>
   );
 
 /**
- * When a product gets its first template, that replaces its only sample. If it has several samples, nothing says which
- * is replaced, so they all keep the buyer's text.
+ * When a product gets its first template, the template replaces its only sample. With several samples,
+ * nothing says which one it replaces, so they all stay, and all stay personalised.
  */
 export function withoutSamples(draft: Draft, old: Product, product: Product): Product {
   const templates = templatesIn(draft, product);
   const [template] = templates;
   if (template === undefined || templatesIn(draft, old).length > 0 || !isByHand(draft, old)) return product;
-  // A text option that names its parts already keeps them personalised.
+  // If a text option names its parts, those parts stay personalised without any change.
   const isNamed = old.options.some(({ kind, parts }) => kind === 'text' && parts.length > 0);
   const samples = product.parts.flatMap(({ part }, position) =>
     old.parts.some((entry) => entry.part === part) ? position : [],
@@ -42,7 +42,7 @@ export function withoutSamples(draft: Draft, old: Product, product: Product): Pr
     const options = withMovedParts(product.options, positions);
     return { ...product, parts: product.parts.toSpliced(sample, 1), options };
   }
-  // Whoever has removed a sample has said which one the template replaces.
+  // If a person has removed a sample in this edit, that is the one that the template replaces.
   if (isNamed || samples.length < old.parts.length) return product;
   const parts = distinct([...samples, ...templates]);
   const options = product.options.map((option) =>

@@ -1,4 +1,4 @@
-/** The variants of a product that are kept in stock, and the parts that this takes. */
+/** The variants of a product that are kept in stock, and the parts that they need. */
 import { distinctBy } from '../../lib/arrays.ts';
 import { weakMemo } from '../../lib/weak-memo.ts';
 import type { Library } from '../parts/plates.ts';
@@ -24,7 +24,10 @@ type Stocked = Readonly<{ choices: readonly Choice[]; minimum: number; variant: 
 export const keepsStock = ({ minimumStock, variants }: Product): boolean =>
   minimumStock > 0 || variants.some((variant) => (variant.minimumStock ?? 0) > 0);
 
-/** The values that a minimum covers without naming them: every size, and the product's `colours`. */
+/**
+ * The values of an option that a minimum stock covers when it does not name one: every size, and each of the
+ * product's `colours`.
+ */
 export function coveredValues({ colours }: Pick<Product, 'colours'>, option: ProductOption) {
   if (isMainColour(option))
     return option.values.filter((entry) => colours.some((colour) => isSpelt(entry, colour)));
@@ -79,8 +82,8 @@ export const stockedVariants = (library: Library, product: Product) =>
   }));
 
 /**
- * The parts that a product's minimums keep in stock, each with its total quantity. With a minimum of 3 for a box in two
- * sizes that share a lid, 3 lids are kept, not 6. A variant's own minimum comes on top.
+ * The parts that a product's minimums keep in stock, each with its total quantity. With a minimum of 3 for a
+ * box in two sizes that share a lid, 3 lids are kept, not 6. A variant's own minimum is added to that.
  */
 export function minimumParts(library: Library, product: Product): ChosenPart[] {
   const needs = stockedVariants(library, product).flatMap(

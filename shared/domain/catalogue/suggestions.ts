@@ -1,4 +1,7 @@
-/** Likely answers about options and values. One that is not `certain` must never be chosen for a person. */
+/**
+ * Suggests answers to questions about options and values. A suggestion that is not `certain` must be
+ * confirmed by a person.
+ */
 import { getOrAdd } from '../../lib/maps.ts';
 import { colourHex, colourName, materialFamily, materialWords } from '../filaments/matching.ts';
 import { POLYMERS } from '../filaments/vocabulary.ts';
@@ -10,7 +13,7 @@ import { type OptionKind, type OptionValue, type ProductOption, WITHHELD } from 
 import type { Product } from './schema.ts';
 
 export type Suggestion<T> = Readonly<{ suggestion: T | null; certain: boolean }>;
-/** Both are in the form that `product.answer` takes. */
+/** This and `ValueSuggestion` are in the form that `product.answer` takes. */
 export type OptionSuggestion = Readonly<{ sameAs: string } | { kind: OptionKind; filament?: number }>;
 export type ValueSuggestion = Readonly<
   { sameAs: string } | Partial<Pick<OptionValue, 'colour' | 'material' | 'quantity'>>
@@ -31,10 +34,10 @@ const wordsOf = (text: string): string[] =>
     .split(/[\s_()[\],;:/–-]+/)
     .filter(Boolean);
 
-/** `Large (15 cm)` and `Large - 15cm` are Large. */
+/** Drops a trailing detail: `Large (15 cm)` and `Large - 15cm` both become `Large`. */
 export const withoutDetail = (value: string) => value.replace(/(?<=\S) ?(?:[([]|[-–,:] ?\d).*$/s, '');
 
-/** Extra Large is no kind of Large. */
+/** Words that change a value's meaning: Extra Large is not a kind of Large. */
 const QUALIFIERS = new Set(['extra', 'x', 'xx', 'super', 'no', 'non', 'not', 'without', 'ohne']);
 
 /** Whether a name has all these words, and no other that changes their meaning. */
@@ -47,7 +50,10 @@ function hasWords(name: string, words: readonly string[]): boolean {
   );
 }
 
-/** The only listed value that this one adds a detail to, as Silk Gold does to Gold. */
+/**
+ * The listed value to which `value` only adds a detail, as Silk Gold does to Gold. Undefined unless there is
+ * exactly one.
+ */
 function nearValue(kind: OptionKind, values: readonly OptionValue[], value: string): OptionValue | undefined {
   const isNear = (entry: OptionValue) =>
     kind === 'colour'
@@ -57,7 +63,10 @@ function nearValue(kind: OptionKind, values: readonly OptionValue[], value: stri
   return second ? undefined : near;
 }
 
-/** The only one of these parts that is named after the product and a value, as `Planter large` is. */
+/**
+ * The part in `among` that is named after the product and a value, as `Planter large` is. Undefined unless
+ * there is exactly one.
+ */
 export function suggestPart(
   { parts }: Pick<Library, 'parts'>,
   product: Product,
@@ -79,7 +88,7 @@ export function suggestPart(
   return second ? undefined : part;
 }
 
-/** @param option may be one that a person is about to add */
+/** Suggests what a value means for an option. The option may be one that a person is about to add. */
 export function suggestValue(
   context: OptionContext,
   { kind, values = [] }: Pick<ProductOption, 'kind'> & Partial<ProductOption>,
@@ -105,7 +114,7 @@ export function suggestValue(
   const pack = PAIR.test(value) ? 2 : Number(after ?? before);
   const quantity =
     pack || Number(/\d{1,4}/.exec(value)?.[0]) || (/^(?:single|one|einzeln)$/i.test(value) ? 1 : 0);
-  // Never certain, since the product may be a pack already.
+  // A quantity is never certain, since the product may be a pack already.
   return uncertain(quantity > 0 ? { quantity } : null);
 }
 
@@ -137,7 +146,8 @@ export function optionSuggester(context: OptionContext, products: readonly Produ
       values.every((value) => option.values.some((entry) => isSpelt(entry, value))),
     );
     const ofOtherProduct = /^option \d+$/.test(nameKey(name)) ? undefined : known.get(nameKey(name));
-    // Taking an e-mail address for the buyer's text would store it from then on, so only a person proposes that.
+    // A withheld value could be an e-mail address, which would be stored from then on if it counted as the
+    // buyer's text. So nothing is suggested.
     if (ofOtherProduct === undefined && values.includes(WITHHELD)) return uncertain(null);
     const kind = ofOtherProduct?.kind ?? likelyKind(context, name, values);
     const [same, other] =

@@ -1,2 +1,5 @@
-/** A listing's title without the variant and the search terms: `Wall hook` for `Wall hook, Coat hook | Gift`. */
+/**
+ * A listing's title without the variant and the search terms: `Wall hook, Coat hook | Gift` becomes `Wall
+ * hook`.
+ */
 export const titleOf = (name: string): string => name.split(/, | [|–—-] /, 1)[0] || name;

@@ -1,4 +1,4 @@
-/** Turns the variants of a command into a product's. */
+/** Validates the variants in a command, and converts them to the form that a product stores. */
 import { z } from 'zod';
 import { distinctBy } from '../../lib/arrays.ts';
 import { omitUndefined } from '../fields.ts';
@@ -51,7 +51,10 @@ export const toVariant = (given: VariantInput): Variant => ({
 
 type Offer = Pick<Product, 'name' | 'options' | 'colours'>;
 
-/** Returns a function that spells a variant's values as the product does, or else gives the name that it lacks. */
+/**
+ * Returns a function that spells a variant's options and values as the product does. If the product lacks one
+ * of them, the function returns that name instead.
+ */
 function spellingOf(product: Offer) {
   const options = optionsOf(product);
   return (variant: Variant): Variant | string => {

@@ -1,4 +1,7 @@
-/** What one size or colour of a product has for itself, and what the stores have said about the product. */
+/**
+ * A product's variants, such as a size with its own SKU and price, and the store listings that it was
+ * imported from.
+ */
 import { z } from 'zod';
 import { BoughtQuantity } from '../parts/bought-schema.ts';
 import { Count } from '../quantities.ts';

@@ -6,14 +6,14 @@ import type { Choice } from './option-schema.ts';
 import type { Product } from './schema.ts';
 import type { Variant } from './variant-schema.ts';
 
-/** Equal for the same values, in any order and letter case. */
+/** A key that is equal for the same values, in any order and letter case. */
 export const variantKey = (values: Variant['values']): string =>
   values
     .map(({ option, value }) => `${nameKey(option)}\n${valueKey(value)}`)
     .sort()
     .join('\n');
 
-/** `Large / Red`, as the stores write it. */
+/** A variant's name as the stores write it: `Large / Red`. */
 export const variantName = ({ values }: Pick<Variant, 'values'>): string =>
   values.flatMap(({ value }) => value || []).join(' / ');
 
@@ -32,7 +32,10 @@ const mostSpecificFirst = weakMemo((variants: readonly Variant[]) =>
 const isChosen = (choices: readonly Choice[], { option, value }: Variant['values'][number]): boolean =>
   choices.some((choice) => choice.option.name === option && choice.entry.value === value);
 
-/** The variant that sets a field for these values. With prices for Large and for Large / Gold, a gold one has the second. */
+/**
+ * The most specific variant that sets a field for these values. With prices for Large and for Large / Gold, a
+ * large gold one gets the second.
+ */
 export const variantSetting = (
   field: Exclude<keyof Variant, 'values'>,
   variants: readonly Variant[],
@@ -53,8 +56,8 @@ export function factorOf(choices: readonly Choice[]): number {
 type Terms = Readonly<{ priceCents: number | null; boughtParts: readonly BoughtQuantity[] }>;
 
 /**
- * The price and bought parts for one unit of a line. If the product takes 2 magnets, a Pair takes 4, unless the variant
- * Pair lists its own number.
+ * The price and bought parts for one unit of a line. If the product needs 2 magnets, a Pair needs 4, unless
+ * the variant Pair lists its own number.
  */
 export function termsOf(
   product: Pick<Product, 'priceCents' | 'boughtParts' | 'variants'>,

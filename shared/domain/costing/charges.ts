@@ -1,6 +1,6 @@
 /**
- * What a shipment was charged besides its printed parts. An amount that had no price at the time takes the first price
- * that was set afterwards, and a mistyped price takes its correction.
+ * What a shipment cost besides its printed parts. If there was no price at the time, the first price that was
+ * set afterwards is used. If a price was mistyped, its correction is used.
  */
 import { sumBy } from '../../lib/arrays.ts';
 import type { Order, Shop } from '../model.ts';
@@ -39,14 +39,17 @@ export const labourOf = (shop: Prices, at: number, { labourCents, labourMinutes 
 /** A parcel's postage, in cents. If none is known, it is 0, or null if the buyer paid for shipping. */
 export function postageOf(shop: Prices, order: Order, shipment: Shipment): number | null {
   const { at, postageCents: stored, handedOver } = shipment;
-  // Correcting a usual postage of 0 must not charge a parcel that was never posted.
+  // A parcel that was handed over had no postage, so a correction of the usual postage must not apply to it.
   if (handedOver && stored !== null) return stored;
   const first = () => firstSetting(shop, 'postageCents');
   const cents = amountOfCharge(shop, { key: settingKey('postageCents'), at, stored, first });
   return cents ?? (order.shippingCents > 0 ? null : 0);
 }
 
-/** What had been paid when an order first shipped. A store keeps its fees for units that are cancelled afterwards. */
+/**
+ * What the buyer had paid when the order first shipped. A store keeps its fees for units that are cancelled
+ * afterwards.
+ */
 function paidAtShipping(order: Order, { at }: Shipment): number {
   const later = order.refunds.filter((refund) => refund.at > at);
   const lines = sumBy(order.lines, (line) => {
@@ -64,7 +67,7 @@ function firstFeeOf(shop: Prices, store: string) {
     : { percent, perOrderCents };
 }
 
-/** What the order's store keeps, in cents, or null if that is not known. */
+/** The store's fee for an order, in cents, or null if that is not known. */
 export function feeOf(shop: Prices, order: Order): number | null {
   const settings = settingsOf(shop);
   if (order.feeCents !== null)

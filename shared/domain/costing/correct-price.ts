@@ -47,7 +47,7 @@ function addCorrection(draft: Draft, id: string, values: Values): void {
   draft.put('priceCorrections', { id, corrections: [...corrections, { at: draft.at, ...values }] });
 }
 
-/** Converts both values to the unit that prints or shipments keep. */
+/** Converts the wrong and the right price to the unit in which prints or shipments store it. */
 const converted = ({ wrong, right }: Body, convert: (value: number) => number | null): Values => ({
   wrong: convert(wrong) ?? 0,
   right: convert(right) ?? 0,
@@ -116,7 +116,10 @@ function correctSetting(draft: Draft, name: SettingName, body: Body): CommandRes
   return accept(draft.settings.id);
 }
 
-/** A shipment keeps only the sum of a fee's two terms, so the other term is taken to have been its first or today's. */
+/**
+ * Corrects a store's percentage or its fee per order. A shipment stores only their sum, so the correction is
+ * tried with both the first and the current value of the other one.
+ */
 function correctFee(draft: Draft, store: string, name: 'percent' | 'perOrderCents', body: Body) {
   const { settings } = draft;
   const other = name === 'percent' ? 'perOrderCents' : 'percent';
@@ -133,7 +136,7 @@ function correctFee(draft: Draft, store: string, name: 'percent' | 'perOrderCent
   return accept(settings.id);
 }
 
-/** What is wrong with `of`, or null. */
+/** Returns what is wrong with the body's `of`, or null. */
 function checkSubject({ price, of }: Body): string | null {
   if (price === 'feePercent' || price === 'feePerOrderCents')
     return FEE_STORES.some((store) => store === of) ? null : `must be one of ${FEE_STORES.join(', ')}`;

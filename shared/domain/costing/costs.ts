@@ -48,7 +48,7 @@ export function costOfPrint(shop: State, print: Print): PrintCost {
   const jobOf = () => (print.job === null ? undefined : liveOrArchived(shop, 'jobs', print.job));
   const span = printingSpan(print, print.duration ? undefined : jobOf(), print.endedAt);
   const { ms, materials, machine, energy } = measure(shop, print, span);
-  // No plate is finished within a minute, so this one was recorded afterwards.
+  // No plate finishes within a minute, so this print was recorded after the fact, and its estimate is used.
   const isUntimed = print.outcome === 'done' && ms < MINUTE_MS;
   return {
     filament: toMillicents(sumBy(materials, 'cents')),
@@ -76,7 +76,7 @@ function costOfShare(shop: State, share: Share): PrintCost {
   };
 }
 
-/** Prices the lots of a state that does not change meanwhile, and measures each print only once. */
+/** Prices lots, and measures each print only once. The state must not change while an instance is in use. */
 export class Costs {
   readonly shop: State;
   readonly #unitCosts = new Map<Id, PrintCost>();
@@ -87,8 +87,8 @@ export class Costs {
   }
 
   /**
-   * What a print has cost beyond the parts that it gave. If a plate of 4 cost 3.00, that is 0.75 with 1 bad part, and
-   * 3.00 if the print failed.
+   * The part of a print's cost that its good parts do not carry. If a plate of 4 cost 3.00, the loss is 0.75
+   * with 1 bad part, and 3.00 if the print failed.
    */
   lossOf(print: Share): PrintCost {
     const cost = costOfShare(this.shop, print);
@@ -112,7 +112,10 @@ export class Costs {
     return lots.reduce((cost, lot) => addCost(cost, this.unitCostOf(lot), lot.quantity), NO_COST);
   }
 
-  /** What one of a part's pieces on hand has cost on average. Which lots an order gets is decided when it ships. */
+  /**
+   * The average cost of one of a part's pieces on hand. Orders use it until they ship, since only then do
+   * they get particular lots.
+   */
   averageOf(part: Id): PrintCost {
     const lots = findPart(this.shop, part)?.lots ?? [];
     return lots.length === 0 ? UNKNOWN_COST : dividedBy(this.costOfLots(lots), countOfLots(lots));

@@ -1,6 +1,6 @@
 /**
- * Turns stored records into dated amounts, which reports and orders add up. Each record gives its own entries, and
- * together they keep: spent = cost of goods + stock + work in progress + write-offs.
+ * Turns stored records into dated amounts, which reports and orders add up. Each record gives its own
+ * entries, and their sums always satisfy: spent = cost of goods + stock + work in progress + write-offs.
  */
 import { addTo } from '../../lib/maps.ts';
 import type { Order, Print } from '../model.ts';
@@ -36,7 +36,10 @@ export type Entry = Readonly<{
   chargedTo: ChargedTo;
   /** The units sold, for `sales`. */
   units?: number;
-  /** The print time, for `machine`. For `writeOffs`, all that the loss consists of. */
+  /**
+   * For `machine`, this gives the print time. For `writeOffs`, it breaks the loss down into filament, machine
+   * and energy.
+   */
   printing?: PrintCost;
 }>;
 
@@ -49,7 +52,10 @@ const writeOffEntry = (at: number, chargedTo: ChargedTo, printing: PrintCost): E
   printing,
 });
 
-/** A failure is written off once, when its plate is cleared. A print that has not been cleared gives no entry. */
+/**
+ * The write-offs for a print's failure or bad parts, dated when its plate was cleared. A print that has not
+ * been cleared has none.
+ */
 export const entriesOfPrint = (costs: Costs, print: Print): Entry[] =>
   sharesOf(print).flatMap((share) => entriesOfShare(costs, share));
 
@@ -58,7 +64,8 @@ function entriesOfShare(costs: Costs, print: Share): Entry[] {
   if (output === undefined) return [];
   const { at, quantity, chargedTo } = output.received;
   const loss = costs.lossOf(print);
-  // A plate without bad parts loses only what rounding has left.
+  // A plate without bad parts loses only a rounding remainder, so a missing price does not make that loss
+  // incomplete.
   return [writeOffEntry(at, chargedTo, { ...loss, isComplete: loss.isComplete || quantity === print.parts })];
 }
 
@@ -80,7 +87,10 @@ export function printingEntries(at: number, chargedTo: ChargedTo, printing: Prin
   ];
 }
 
-/** @param millicents null if it is not known */
+/**
+ * An entry for an amount.
+ * @param millicents null if the amount is not known
+ */
 export const entryOf = (
   at: number,
   kind: Entry['kind'],
@@ -146,8 +156,8 @@ function* lineEntries(costs: Costs, order: Order, { at, lines }: Shipment, sold:
 }
 
 /**
- * The sales and costs of what an order has shipped. Units count on the day of their shipment. Shipping charged, work, the
- * set-up fee, the store's fees and any earlier refund count with the first.
+ * The sales and costs of what an order has shipped. Units count on the day of their shipment. The charges for
+ * shipping, work and set-up, the store's fees and any earlier refund count on the day of the first shipment.
  */
 export function* entriesOfOrder(costs: Costs, order: Order): Generator<Entry> {
   const [first] = order.shipments;

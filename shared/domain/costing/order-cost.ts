@@ -22,7 +22,7 @@ import {
   printingEntries,
 } from './entries.ts';
 
-/** The cleared prints for an order that failed, or had bad parts. */
+/** The order's cleared prints that failed or had bad parts. */
 function lossesOf({ shop }: Costs, { id }: Order): Print[] {
   const ids = new Set([...shop.index.find('prints', byLoss(id)), ...shop.archive.prints.find(byLoss(id))]);
   return [...ids].flatMap((print) => liveOrArchived(shop, 'prints', print) ?? []);
@@ -46,7 +46,9 @@ function* unshippedLineEntries({ shop }: Costs, order: Order, line: OrderLine): 
   );
 }
 
-/** The usual packaging and postage of one more parcel. A submitter's order is handed over. */
+/**
+ * The usual packaging and postage of one more parcel. A submitter's order has none, since it is handed over.
+ */
 function* nextParcelEntries({ shop }: Costs, order: Order): Generator<Entry> {
   const draft = new Draft(shop);
   if (order.state === 'delivered' || isFromSubmitter(draft, order)) return;
@@ -58,7 +60,9 @@ function* nextParcelEntries({ shop }: Costs, order: Order): Generator<Entry> {
   yield entryOf(0, 'postage', null, inMillicents(postageCents));
 }
 
-/** What an order has not been charged yet: the parts set aside for it, and what shipping them will add. */
+/**
+ * The costs that an order will get when it ships: the parts set aside for it, and what shipping them adds.
+ */
 function* unshippedEntries(costs: Costs, order: Order): Generator<Entry> {
   for (const { part, line, allocated } of order.items)
     if (allocated.length > 0)
@@ -73,8 +77,8 @@ function* unshippedEntries(costs: Costs, order: Order): Generator<Entry> {
 }
 
 /**
- * An order's costs: what the Profit report charges to it, and unless it is cancelled, what it has yet to be charged. If
- * its 2 parts took 5 prints of 1.00 each, because 3 failed, that is 5.00.
+ * An order's costs: what the Profit report charges to it and, unless it is cancelled, what shipping it will
+ * add. If its 2 parts took 5 prints of 1.00 each, because 3 failed, the total is 5.00.
  */
 export const costEntriesOf = (costs: Costs, order: Order): Entry[] => [
   ...entriesOfOrder(costs, order).filter(({ kind }) => kind !== 'sales'),

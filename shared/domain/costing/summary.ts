@@ -32,11 +32,11 @@ export type LineSummary = LineProgress &
 export type OrderSummary = Omit<OrderProgress, 'lines'> &
   Readonly<{
     lines: readonly LineSummary[];
-    /** Its good parts and failed prints, bought parts, labour and fees, and its parcels' packaging and postage. */
+    /** The cost so far: good parts and failed prints, bought parts, labour, fees, packaging and postage. */
     cost: Amount;
     /** What `cost` will be once the remaining parts have been printed at today's prices. */
     expectedCost: Amount;
-    /** Whether `expectedCost` lacks nothing for the printed parts. */
+    /** Whether every price that the printed parts need is known. */
     arePrintsPriced: boolean;
     /** The kinds of amount in `cost` that lack a price. */
     unpriced: readonly Entry['kind'][];
@@ -59,7 +59,10 @@ const toAmount = ({ millicents, isComplete: complete }: Entry): Amount => ({
   complete,
 });
 
-/** What parts that wait for the approval of their slice will cost. Unknown for any others. */
+/**
+ * What `count` of an item's parts will cost once their sliced plate is approved. Unknown if no plate waits
+ * for approval.
+ */
 function costOnceApproved(shop: Shop, item: OrderItem, count: number): Amount {
   const part = item.toSlice ? findPart(shop, item.part) : undefined;
   if (!part?.model) return UNKNOWN;

@@ -11,7 +11,10 @@ function removeToken(draft: Draft): void {
   if (name && draft.get('secrets', name) !== undefined) draft.remove('secrets', name);
 }
 
-/** Replaces the address and the token together, so that a token never goes to another address than its own. */
+/**
+ * Replaces the address and the token together, so that a token is never sent to an address that it was not
+ * entered for.
+ */
 export const connectDetector = command(
   { permission: 'settings.manage' },
   z.object({ url: z.string(), secret: EncryptedSecret.nullable() }),

@@ -19,9 +19,9 @@ export const detectorOf = (
 
 /**
  * Why a picture got no score.
- * - `busy`: too many pictures are waiting there, so a later one may succeed.
+ * - `busy`: too many pictures are waiting at the detector, so a later one may succeed.
  * - `unknownHost`: PrintGuard does not answer to the name in the address.
- * - `badPicture`: it could not read this picture, which says nothing against the detector.
+ * - `badPicture`: the detector works, but could not read this picture.
  * - `badResponse`: what answered is not a detector.
  * - `secretMissing`, `keyMissing`: the token has been deleted, or cannot be decrypted.
  */

@@ -44,7 +44,8 @@ export const dispatchJob = command(
     );
     if (!result.ok) return result;
     const print = draft.get('printers', printer.id)?.print ?? '';
-    // No person has looked at the printer, so the start renews neither the confirmation nor the consent.
+    // No person has looked at the printer, so the start keeps the old plate confirmation and consent instead
+    // of renewing them.
     editConnection(draft, printer.id, {
       confirmation: confirmation && { ...confirmation, usedBy: print },
       consent,
@@ -99,15 +100,18 @@ export const recordRestart = command(
   (draft, { printer }) => {
     const record = draft.get('printers', printer);
     const phase = record && shutdownOf(record)?.phase;
-    // A printer without power has printed nothing that a restart could hide. `printer.power` records it if someone
-    // switched the printer on.
+    // A printer that was without power cannot have printed anything unseen, so its confirmation stays. If a
+    // person switched it on, `printer.power` records that.
     if (phase === 'off' || phase === 'switchingOn') doubtIdentity(draft, printer);
     else recordGap(draft, printer, 'restarted');
     return accept(printer);
   },
 );
 
-/** Unlike the other settings, operators may change this one. Running prints are not affected. */
+/**
+ * Pauses or resumes auto-start. Unlike the other settings, this one is open to operators. Running prints are
+ * not affected.
+ */
 export const pauseDispatch = command(
   { permission: 'prints.control', summary: 'Pause or resume automatic dispatch for the whole shop.' },
   z.object({ paused: z.boolean() }),
@@ -143,7 +147,7 @@ export function followPrinterControl(draft: Draft): void {
   if (!hasSettingChanged(draft, 'printerControl')) return;
   for (const { id } of [...draft.all('printers')].sort(inIdOrder)) {
     editConfirmation(draft, id, { voided: 'controlOff' });
-    // A backup's count of spare plates may be days old.
+    // The count of spare plates is reset, because after a restore it may be days old.
     if (draft.settings.printerControl) edit(draft, 'printers', id, { platesLeft: 0 });
   }
 }

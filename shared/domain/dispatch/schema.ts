@@ -35,7 +35,7 @@ export const Decision = z.enum([
 ]);
 export type Decision = z.output<typeof Decision>;
 
-/** A workstation and its computer's uptime, which unlike its clock is never set. */
+/** A workstation and its computer's uptime. Unlike the clock, the uptime cannot be changed by anyone. */
 export const ObservedBy = z.strictObject({ workstation: z.string().max(64), uptimeMs: z.number() });
 
 /**

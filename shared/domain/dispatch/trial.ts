@@ -17,10 +17,14 @@ function passTrial(draft: Draft, id: Id): void {
   editConnection(draft, id, { trial: { identity, passed: true, onlyPrint } });
 }
 
-/** Call after each command. A person may correct the trial print's outcome either way, and may undo that. */
+/**
+ * Keeps each printer's trial in line with its trial print's outcome, which a person may correct or undo. Call
+ * this after each command.
+ */
 export function reviewTrials(draft: Draft): void {
   const { event } = draft;
-  // The printer has finished a print that PrintRaft sent. No other print has tried the driver.
+  // This event means that the printer has finished a print that PrintRaft sent. Only such a print tests the
+  // driver.
   if (event !== 'unlogged' && event?.action === 'print.done') passTrial(draft, event.printer);
   for (const { before, print } of changedOutcomes(draft)) {
     const { id, printer, attempt } = print;

@@ -7,10 +7,13 @@ import { type Ejection, withoutComments } from './schema.ts';
 
 /** About how long a bed takes to cool from 60 °C to 30 °C. */
 const COOLING_SECONDS = 1_200;
-/** A warmer room or a hotter bed slows the next ejection down. */
+/** The allowance for a warmer room or a hotter bed, which slow the next ejection down. */
 const SPARE_MS = 10 * MINUTE_MS;
 const COOLING = /^\s*(?:M19[01]|TEMPERATURE_WAIT)\b/im;
-/** `P` is in milliseconds and `S` in seconds. Bambu Lab's firmware takes both after `M400` too. */
+/**
+ * A pause in G-code. `P` is in milliseconds and `S` in seconds. Bambu Lab's firmware takes both after `M400`
+ * too.
+ */
 const DWELL = /^\s*(?:G0?4|M400) *([PS])(\d+(?:\.\d+)?)/gim;
 
 function statedSeconds(snippet: string): number {
@@ -20,7 +23,10 @@ function statedSeconds(snippet: string): number {
   return seconds + (COOLING.test(gcode) ? COOLING_SECONDS : 0);
 }
 
-/** The time that the printer's last ejections took or, before the first, that of the waits in its snippet. */
+/**
+ * How long the printer's recent ejections took. Until one has been timed, it is the sum of the waits in the
+ * printer's snippet.
+ */
 export function ejectionMs({ ejectSeconds, ejectSnippet }: Printer, source: Ejection['source']): number {
   if (source === null) return 0;
   return 1_000 * (ejectSeconds[source] ?? (source === 'snippet' ? statedSeconds(ejectSnippet) : 0));
@@ -38,7 +44,10 @@ export function ejectionLimitMs(printer: Printer, source: Ejection['source']): n
   );
 }
 
-/** When a print that ejects its part finished its last layer, in epoch milliseconds. Null until then, and for others. */
+/**
+ * When a print that ejects its part finished its last layer, in epoch milliseconds. Null until then, and for
+ * a print that does not eject.
+ */
 export const ejectingSince = (print: Print | undefined): number | null =>
   print?.attempt?.ejection?.source ? (print.reading?.track?.madeAt ?? null) : null;
 

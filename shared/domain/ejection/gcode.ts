@@ -6,7 +6,10 @@ import type { Effect, KnownCommands } from './schema.ts';
 export type GcodeCommand = Readonly<{ name: string; parameters: string }>;
 
 const COMMAND = /^\s*(?:N\d+\s*)?(?:([GMT])0*(\d+(?:\.\d+)?)|([^\s;]+))([^;]*)/;
-/** As in Klipper, adjacent letters are one name. A value may be in braces, as a placeholder or in a macro. */
+/**
+ * A command's parameter. As in Klipper, adjacent letters are one name. A value may be in braces, as a
+ * placeholder or in a macro.
+ */
 const PARAMETER = /([A-Z_]+)(?:\w{0,40}=["']?)?\s*((?:\{[^}]*\}|[-+.\d])*)/g;
 
 /** Each effect, and the commands that have it. A pattern is matched against `NAME PARAMETERS`. */
@@ -22,7 +25,10 @@ const MEANINGS: readonly (readonly [Effect, RegExp])[] = [
   ['motorsOff', /^M(?:18|84|81|112|2) |^SET_STEPPER_ENABLE (?!.*(?:ENABLE=1|STEPPER=EXTRUDER))/],
 ];
 
-/** The commands that have no effect besides `MEANINGS`. `M98` calls a macro, and `@` addresses OctoPrint. */
+/**
+ * The commands that are known to have no effect beyond those in `MEANINGS`. `M98` is excluded because it
+ * calls a macro. A line with `@` is for OctoPrint.
+ */
 const PLAIN =
   /^(?!M98$)(?:[GMT]\d|@|SET_|EXCLUDE_OBJECT|BED_MESH_|TURN_OFF_HEATERS|TEMPERATURE_WAIT|RESPOND|CLEAR_PAUSE|SAVE_VARIABLE|\w+_GCODE_STATE)/;
 
@@ -37,7 +43,10 @@ export function parseCommand(line: string): GcodeCommand | null {
 export const commandsIn = (gcode: string): GcodeCommand[] =>
   gcode.split('\n').flatMap((line) => parseCommand(line) ?? []);
 
-/** Lists a command's parameters. `value` is NaN unless it is a number, and `isComputed` marks a placeholder's. */
+/**
+ * Lists a command's parameters. `value` is NaN unless it is a number, and `isComputed` means that it came
+ * from a placeholder.
+ */
 export const parametersOf = ({ parameters }: GcodeCommand) =>
   Array.from(parameters.matchAll(PARAMETER), ([, name = '', text = '']) => ({
     name,
@@ -50,7 +59,7 @@ export function effectsOf({ name, parameters }: GcodeCommand, known: KnownComman
   const text = `${name} ${parameters.replace(/\{[^}]*\}/g, '0')}`;
   const effects = MEANINGS.filter(([, pattern]) => pattern.test(text)).map(([effect]) => effect);
   if (effects.length > 0) return effects;
-  // A macro that wraps a standard command, such as `G28`, keeps its meaning.
+  // If a macro overrides a standard command, such as `G28`, the standard meaning is used.
   return (/^G\d/.test(name) ? null : known[name]) ?? (PLAIN.test(name) ? [] : ['unknown']);
 }
 
@@ -58,7 +67,7 @@ export const isMove = ({ name }: GcodeCommand): boolean => /^G[0-3]$/.test(name)
 
 /** Follows the nozzle's position through parsed commands. It does not see the moves inside macros. */
 export class Toolhead {
-  /** In mm. NaN is unknown. */
+  /** The position in mm. NaN means unknown. */
   readonly position = { X: NaN, Y: NaN, Z: NaN };
   isRelative = false;
   /** Klipper's saved states, by name. */

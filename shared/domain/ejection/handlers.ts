@@ -72,7 +72,10 @@ export function checkEjection(
   return fault && refuse({ code: 'badSnippet', params: fault });
 }
 
-/** Records the commands that a printer has, so that every workstation judges its snippet and places it alike. */
+/**
+ * Records the G-code commands that a printer has, so that every workstation checks its snippet, and inserts
+ * it into a file, in the same way.
+ */
 export const recordCommands = command(
   { permission: null },
   z.object({ printer: Id, generation: Count, commands: KnownCommands }),
@@ -86,8 +89,9 @@ export const recordCommands = command(
 );
 
 /**
- * Call after a printer's inputs have changed.
- * @param isAnswered whether the edit says what the ejection clears. An earlier answer was about another snippet.
+ * Call this after a printer has been edited. A new snippet resets the ejection's timing, and the answer about
+ * what it clears.
+ * @param isAnswered whether the same edit says what the ejection clears
  */
 export function followEjectionSettings(draft: Draft, before: Printer, isAnswered: boolean): void {
   const { id, stackSize, platesLeft, ejectSnippet, ejectSeconds } =
@@ -125,11 +129,15 @@ function plateOf(draft: Draft, { fileId, plateIndex }: Print): FilePlate {
   return { file, plate: file?.plates.find(({ index }) => index === plateIndex) };
 }
 
-/** Why a print that was sent to eject its part no longer counts, now that settings or marks have changed. */
+/**
+ * Why a print that was sent to eject its part no longer counts as clearing the plate, now that the printer's
+ * settings or the file's `ejects` mark have changed.
+ */
 function obstacleOfSettings(draft: Draft, printer: Printer, print: Print, left = ejectionsLeft(printer)) {
   const { file, plate } = plateOf(draft, print);
   if (print.attempt?.ejection?.source === 'file' && !file?.ejects) return 'notMarked';
-  // A snippet has been sent as it was, but a person may since have said that it clears less.
+  // The snippet that was sent cannot change any more, but a person may since have said that it clears a
+  // smaller area.
   const isSnippet = print.attempt?.ejection?.source === 'snippet';
   const isNarrowed = isSnippet && printer.clears === 'area' && !hasKnownPath(printer);
   const marked = file && { ...file, ejects: true, inheritsEjection: !isSnippet && file.inheritsEjection };
@@ -137,17 +145,17 @@ function obstacleOfSettings(draft: Draft, printer: Printer, print: Print, left =
   return obstacle ?? (isNarrowed ? statedObstacle(printer, plate) : null);
 }
 
-/** Counts a plate off the stack, for a run that did or may have changed it. */
+/** Takes one plate off the stack's count, for a run that changed the plate, or may have. */
 export function takePlateFromStack(draft: Draft, id: Id): void {
   const platesLeft = draft.get('printers', id)?.platesLeft ?? 0;
   if (platesLeft > 0) edit(draft, 'printers', id, { platesLeft: platesLeft - 1 });
 }
 
 /**
- * Counts an ejection as a confirmation that the plate is clear. Call it once the printer's report has ended a print as
- * done. The confirmation that permitted the print's start has been renewed ever since (`printer.observe`), and now
- * permits the next start.
- * @param printer as it was before the ending, like `running`
+ * Counts an ejection as a confirmation that the plate is clear. Call it once the printer's report has ended a
+ * print as done. The confirmation that permitted the print's start has been renewed ever since
+ * (`printer.observe`), and now permits the next start.
+ * @param printer the printer before the print ended. `running` is the print at that time.
  * @param ending as in `print.end`
  */
 export function confirmByEjection(
@@ -186,7 +194,8 @@ function obstacleAtEnd(
   if (hasOpenAlarm(ended)) return 'alarm';
   if (hasSkipped(running) || hasSkipped(ended)) return 'skipped';
   if (cancelRequested || printer.fault !== null || !draft.settings.printerControl) return 'interrupted';
-  // A file that has begun again in a gap may have been printed twice, and nobody saw the first part leave.
+  // If the file restarted while the printer was unobserved, it may have been printed twice, and nobody saw
+  // the first part leave the bed.
   const { hasGap, stretches = [] } = ended.reading?.track ?? {};
   const isRepeated = hasGap && stretches.some(({ restart }) => restart);
   const plate = state === 'unknown' || isRepeated ? 'unobserved' : plateState(printer, at, running.id);

@@ -1,6 +1,6 @@
 /**
- * Fills in placeholders as PrusaSlicer and its descendants do. It runs in `apply`, so it has no loops, and only
- * arithmetic that every runtime rounds alike. See https://help.prusa3d.com/article/macros_1775.
+ * Fills in placeholders as PrusaSlicer and its descendants do. This runs in `apply`, so it supports no loops,
+ * and only arithmetic that every runtime rounds alike. See https://help.prusa3d.com/article/macros_1775.
  */
 import jsep from 'jsep';
 import type { SnippetFault } from './schema.ts';
@@ -10,9 +10,15 @@ export type Variables = ReadonlyMap<string, number>;
 
 type Value = number | boolean;
 
-/** The parser recurses, and must not run out of stack on one workstation only. */
+/**
+ * The longest expression. The parser recurses, and a stack overflow on just one workstation would make the
+ * workstations disagree.
+ */
 const MAX_EXPRESSION = 300;
-/** Far beyond any length, speed or delay. Larger numbers would end up with exponents, which G-code lacks. */
+/**
+ * The largest result, far beyond any length, speed or delay. Much larger numbers would be written with an
+ * exponent, which G-code lacks.
+ */
 const MAX_NUMBER = 1e9;
 
 /** A placeholder, the older `[name]`, a comment or other text. Stock profiles put `{endif}` at the end of a comment. */
@@ -28,7 +34,7 @@ const either = (a: number, b: number) => a !== 0 || b !== 0;
 const both = (a: number, b: number) => a !== 0 && b !== 0;
 const not = (a: number) => a === 0;
 
-/** The operators and functions. A sign is an operation with 0 on its left. */
+/** The operators and functions. A sign counts as an operation with 0 on its left: -5 is 0 - 5. */
 const OPERATIONS = new Map(
   Object.entries<(a: number, b: number) => Value>({
     '+': (a, b) => a + b,
@@ -113,9 +119,9 @@ function valueOfText(source: string, variables: Variables): Value | null {
 }
 
 /**
- * Returns the branches that are taken, with each number still in its braces: `G1 Z{12.4}`. That tells it from a number
- * that a person typed. `withoutBraces` makes G-code of it. The fault `badPlaceholder` is one for every print, and
- * `noNumber` for these variables.
+ * Returns the text of the branches that are taken, with each computed number still in braces: `G1 Z{12.4}`.
+ * The braces distinguish it from a number that a person typed, and `withoutBraces` removes them. The fault
+ * `badPlaceholder` would occur for any print, and `noNumber` only with these variables.
  */
 export function fillPlaceholders(template: string, variables: Variables): string | SnippetFault {
   /** For each open `{if}`: whether its branch is yet to come, is being read, or is over. */

@@ -19,11 +19,11 @@ export type Push = Readonly<{ from: Point; to: Point; heightMm: number }>;
  * small part standing.
  */
 const EDGE_MM = 2;
-/** Footprints are rounded outwards. */
+/** The tolerance for an object's footprint, which is rounded outwards. */
 const ROUNDING_MM = 1;
 /**
- * Arcs, inches, offsets and firmware's own moves put the head elsewhere than straight lines would. So do Marlin's macros
- * (`M810`) and Bambu Lab's conditions (`M622`).
+ * The commands after which the path cannot be followed as straight lines: arcs, inches, offsets, the
+ * firmware's own moves, Marlin's macros (`M810`) and Bambu Lab's conditions (`M622`).
  */
 const HIDES_PATH =
   /^(?:G(?:[23]|12|20|27|38\S*|5[3-9]?|6[18]|150\S*)|M(?:125|206|428|622|81\d)|SET_GCODE_OFFSET)$/;
@@ -62,7 +62,7 @@ export function movesBelow(gcode: string, topMm: number, known?: KnownCommands):
     const step = minus(to, move.from);
     if (!(dot(step, step) > 0 && move.heightMm < topMm)) continue;
     const last = moves.at(-1);
-    // A move back along the same line meets no part.
+    // A move back along the same line is skipped, since it meets no part.
     if (last && retraces(last, move)) continue;
     if (last === undefined || !continues(last, move)) moves.push(move);
     else moves.splice(-1, 1, { from: last.from, to, heightMm: Math.max(last.heightMm, move.heightMm) });
@@ -80,7 +80,10 @@ export function leavesBed({ from, to }: Push, bed: Rectangle): boolean {
   );
 }
 
-/** Whether the long moves all end on the bed. A step to the next lane may well end at an edge, but pushes nothing. */
+/**
+ * Whether all the long moves stop short of the bed's edge. Short moves are ignored: a step sideways to the
+ * next lane may well end at an edge, but pushes nothing.
+ */
 export function endsOnBed(moves: readonly Push[], bed: Rectangle): boolean {
   const longest = Math.max(...moves.map(lengthOf));
   return moves.length > 0 && !moves.some((move) => lengthOf(move) >= longest / 2 && leavesBed(move, bed));
@@ -103,8 +106,9 @@ export function reaches(push: Push, { x, y, heightMm }: PlateObject, widthMm: nu
 }
 
 /**
- * The rectangles that pushes along X or Y clear wholly. Neighbouring lanes of one direction are joined.
- * @param roomMm what is left free in front of each push's beginning
+ * The rectangles that are completely cleared by pushes along X or Y. Neighbouring lanes in the same direction
+ * are joined.
+ * @param roomMm how much to leave out at the start of each push
  */
 export function sweptAreas(pushes: readonly Push[], widthMm: number, roomMm = 0): Rectangle[] {
   return ([0, 1] as const).flatMap((along) =>

@@ -20,7 +20,10 @@ import { buildSize, SAMPLE_HEIGHT_MM, SAMPLE_SIZE_MM, sampleSnippet } from './sn
 /** A rectangle on the bed, in the printer's coordinates and in mm. */
 export type BedArea = Readonly<{ minX: number; maxX: number; minY: number; maxY: number }>;
 
-/** A snippet's branches may differ by the part's height. The first must be tall enough for any push. */
+/**
+ * The part heights for which a snippet is tried, since its branches may depend on the height. The first must
+ * be tall enough for any push.
+ */
 const SAMPLE_HEIGHTS_MM = [SAMPLE_HEIGHT_MM, 20, 2];
 
 const bedOf = (printer: Printer, plate?: Plate): Rectangle => [
@@ -34,7 +37,10 @@ const movesOf = (printer: Printer, gcode: string, topMm: number) =>
 /** Caches each printer's sample moves, because the planner asks about every job. Records are immutable. */
 const samples = new WeakMap<Printer, readonly Push[]>();
 
-/** The snippet's moves through a tall part that covers the bed. Empty if it clears the plate in a way that cannot be seen. */
+/**
+ * The snippet's moves through a tall part that covers the bed. Empty if the path cannot be followed, as with
+ * a macro or a plate changer.
+ */
 function sampleMoves(printer: Printer): readonly Push[] {
   const cached = samples.get(printer);
   if (cached) return cached;
@@ -44,7 +50,10 @@ function sampleMoves(printer: Printer): readonly Push[] {
   return moves;
 }
 
-/** Whether the printer's snippet is plain moves that push, so that nobody has to say what it clears. */
+/**
+ * Whether the printer's snippet consists of plain moves that push the part, so that nobody has to say what it
+ * clears.
+ */
 export const hasKnownPath = (printer: Printer): boolean => sampleMoves(printer).length > 0;
 
 /** Whether the snippet's pushes stop before the bed's edge, so that it clears no plate. */
@@ -66,7 +75,7 @@ const statedArea = (printer: Printer): Rectangle => [
   [printer.clearsFromYMm ?? -Infinity, printer.clearsToYMm ?? Infinity],
 ];
 
-/** Equal for two printers with one snippet and size that reach the same parts. */
+/** A key that is equal for two printers with the same snippet and size if they reach the same parts. */
 export const reachKey = (printer: Printer) => [
   hasKnownPath(printer) && printer.pusherWidthMm,
   printer.clears === 'area' ? statedArea(printer) : printer.clears !== null,
@@ -98,7 +107,8 @@ export function reachObstacle(printer: Printer, plate: Plate | undefined, gcode:
   const pushes = moves.filter((move) => leavesBed(move, bed));
   const places = placesOf(plate);
   const [footprint = bed] = places ?? [];
-  // Without its objects, a plate counts as one part if it has only one, and otherwise as full.
+  // If the scan found no objects, a plate that states one object counts as a single part. Otherwise its whole
+  // footprint has to be swept.
   const [x, y] = footprint;
   const parts = objects.length === 0 && places && plate?.objectCount === 1 ? [{ x, y, heightMm }] : objects;
   const isCleared =
@@ -109,9 +119,9 @@ export function reachObstacle(printer: Printer, plate: Plate | undefined, gcode:
 }
 
 /**
- * The part of the bed to which an automatic slice has to keep, so that the printer can clear it. Null if there is no
- * limit, or no area that is known to be cleared. A part that is wider than the area may still be pushed off, if it
- * stands alone in the middle.
+ * The area of the bed within which an automatic slice must place its parts, so that the printer can clear
+ * them. Null if there is no limit, or no area that is known to be cleared. A part that is wider than the area
+ * may still be pushed off, if it stands alone in the middle.
  * @param profile the file whose settings the slice gets, including its end code and its bed
  */
 export function clearedArea(printer: Printer, profile?: LibraryFile): BedArea | null {
@@ -121,7 +131,8 @@ export function clearedArea(printer: Printer, profile?: LibraryFile): BedArea | 
   const { pusherWidthMm } = printer;
   const pushes = sampleMoves(printer).filter((move) => leavesBed(move, bed));
   const stated = printer.clears === 'area' ? [statedArea(printer)] : [];
-  // The head comes down behind the parts.
+  // Half the pusher's width stays free at the start of each push, so that the head can come down behind the
+  // parts.
   const areas =
     hasKnownPath(printer) && !profile?.ejects ? sweptAreas(pushes, pusherWidthMm, pusherWidthMm / 2) : stated;
   const size = ({ minX, maxX, minY, maxY }: BedArea) => Math.max(0, maxX - minX) * Math.max(0, maxY - minY);

@@ -23,8 +23,10 @@ export function ejectionsLeft(printer: Printer): Readonly<{ cycles: number; plat
 }
 
 /**
- * Returns why printing the plate would leave the printer waiting for a person, or null if it would clear itself.
- * @param left for a forecast. Each print that clears itself takes one of both, and a person's confirmation restores `cycles`.
+ * Returns why printing the plate would leave the printer waiting for a person, or null if it would clear
+ * itself.
+ * @param left the ejections left, which a forecast passes in. Each ejection uses one cycle and one plate, and
+ * a person's confirmation restores `cycles`.
  */
 export function ejectionObstacle(
   printer: Printer,
@@ -50,7 +52,8 @@ const limitReached = ({ cycles, plates }: ReturnType<typeof ejectionsLeft>) =>
 /** How a new attempt will eject its part, or undefined if neither the printer nor the file ejects. */
 export function planEjection(printer: Printer, subject: FilePlate): Ejection | undefined {
   const obstacle = ejectionObstacle(printer, subject);
-  // A marked file runs its ejection, and takes a plate, even if that does not count as clearing the plate.
+  // A file that is marked as ejecting always runs its ejection, and uses a plate of the stack, even if that
+  // does not count as clearing the plate.
   if (subject.file?.ejects) return { source: 'file', addedText: '', obstacle, cleared: false };
   if (obstacle === 'off') return undefined;
   const gcode = obstacle === null && prepare(printer, subject).gcode;
@@ -73,7 +76,10 @@ export function planEjection(printer: Printer, subject: FilePlate): Ejection | u
 export const willEject = (print: Print | undefined): boolean =>
   print?.outcome === 'running' && print.attempt?.ejection?.obstacle === null;
 
-/** Whether a print's file may eject its part, whether or not that counts. An outside print's file has no mark to tell. */
+/**
+ * Whether a print's file may eject its part, whether or not that counts as clearing the plate. The file of a
+ * print that was started outside PrintRaft has no `ejects` mark, so on a self-clearing printer it may.
+ */
 export const mayEject = (printer: Printer | undefined, { attempt, outside }: Print): boolean =>
   outside === null ? Boolean(attempt?.ejection?.source) : printer?.selfClearing === true;
 
@@ -108,9 +114,11 @@ function judgeSnippet(printer: Printer, subject: FilePlate): Prepared {
 }
 
 /**
- * Surrounds a snippet with the commands that make it safe. The end code may not turn the heaters off until after the
- * snippet, which waits for the bed to cool. Waiting with `M190 R25` sets a target too. Without `M400`, a printer would
- * report the end while it is still pushing. A `G91` would outlast the print.
+ * Surrounds a snippet with the commands that make it safe:
+ * - The heaters go off before it, since it may wait for the bed to cool before the end code turns them off.
+ * - They go off again after it, since waiting with `M190 R25` also sets a target.
+ * - `M400` keeps the printer from reporting the end while it is still pushing.
+ * - `G90` undoes a `G91`, which would otherwise outlast the print.
  */
 function withSetUpAndCleanUp(gcode: string): string {
   const off = ['M104 S0', 'M140 S0'];

@@ -4,9 +4,9 @@ import { input, managed } from '../fields.ts';
 import { Count, Interval, Length } from '../quantities.ts';
 
 const MAX_SNIPPET = 8_000;
-/** How far above the part the nozzle is, at least, when a snippet begins. */
+/** The least height of the nozzle above the part when a snippet begins. */
 export const CLEARANCE_MM = 5;
-/** The room in an upload for the commands and comments that fit a snippet into the end code. */
+/** The bytes that an upload reserves for the commands and comments that fit a snippet into the end code. */
 export const SURROUNDING_BYTES = 160;
 const CONTROLS = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028\u2029\u202a-\u202e\u2066-\u2069]/u;
 
@@ -141,11 +141,17 @@ export const Obstacle = z.enum([
 ]);
 export type Obstacle = z.output<typeof Obstacle>;
 
-/** How a print ejects its part. It is decided when the print starts, so that every owner uploads the same bytes. */
+/**
+ * How a print ejects its part. It is decided when the print starts, so that whichever workstation uploads the
+ * file sends the same bytes.
+ */
 export const Ejection = z.strictObject({
   source: z.enum(['file', 'snippet']).nullable().meta({ description: 'What ejects the part, if anything.' }),
   addedText: z.string().meta({ description: 'What is added to the upload. Emptied when the print ends.' }),
-  /** This outlasts the print, because a reprint of the upload is metered by its position too. */
+  /**
+   * This is kept after the print ends, because a reprint of the uploaded file is also metered by its position
+   * in that file.
+   */
   addedBytes: Count.optional().meta({
     description: 'How much longer the upload is than the plate’s G-code.',
   }),
@@ -156,7 +162,10 @@ export const Ejection = z.strictObject({
   macros: KnownCommands.optional().meta({
     description: "The printer's macros, which decide where the text goes. Dropped at the end.",
   }),
-  /** Once set, this is never cleared, so a setting that is changed in mid-print cannot make the ejection count. */
+  /**
+   * Once set, this is never reset, so changing a setting in mid-print cannot make the ejection count as
+   * clearing the plate.
+   */
   obstacle: Obstacle.nullable().meta({ description: 'Why a person has to clear the plate.' }),
   cleared: z.boolean().meta({ description: 'Its ending has counted as a confirmation of the plate.' }),
 });

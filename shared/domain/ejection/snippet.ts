@@ -6,7 +6,10 @@ import { commandsIn, effectsOf, type GcodeCommand, isMove, parametersOf, Toolhea
 import { fillPlaceholders, type Variables, withoutBraces } from './placeholders.ts';
 import { CLEARANCE_MM, type KnownCommands, type SnippetFault } from './schema.ts';
 
-/** What a snippet is tried with before there is a print: a part that is tall enough for any sweep. */
+/**
+ * The height of the sample part that a snippet is tried with before there is a print. It is tall enough for
+ * any push.
+ */
 export const SAMPLE_HEIGHT_MM = 100;
 export const SAMPLE_SIZE_MM = 200;
 const END_MACRO = /PRINT_?END|END_?PRINT/;
@@ -28,7 +31,7 @@ function variablesOf(printer: Printer, plate: Plate | undefined, heightMm: numbe
     for (const name of names) variables.set(name, value ?? otherwise);
   };
   define(heightMm, 'max_layer_z', 'layer_z');
-  // The part's height is that of its moves, which include the offset.
+  // The offset is 0, because the part's height is measured from its moves, which include the offset already.
   define(0, 'z_offset');
   define(0, 'print_bed_min[0]', 'print_bed_min[1]');
   define(buildSize(printer, plate, 'heightMm'), 'max_print_height', 'printable_height', 'machine_height');
@@ -66,7 +69,10 @@ function reachesBed(command: GcodeCommand, { isRelative, position }: Toolhead): 
   return heights.some(({ value, isComputed }) => (isComputed ? !(value > 0) : isMove(command) && value < 0));
 }
 
-/** Whether the printer has a macro for the end of a print that follows the snippet and needs the motors. */
+/**
+ * Whether the printer has an end-of-print macro that moves the head, and so needs the motors after the
+ * snippet has run.
+ */
 const endMacroMoves = (known: KnownCommands = {}) =>
   Object.entries(known).some(
     ([name, effects]) =>
@@ -83,14 +89,15 @@ function findHazard(filled: string, printer: Printer, heightMm: number): Snippet
   const known = printer.connection?.commands;
   const head = new Toolhead();
   head.position.Z = (heightMm || 0) + CLEARANCE_MM;
-  // This second head knows its height only once the snippet has set it, since the end code may have lifted the nozzle
-  // any distance.
+  // `stated` follows the same moves, but knows its height only once the snippet has set it, since the end
+  // code may have lifted the nozzle any distance.
   const stated = new Toolhead();
   let isPushedOff = false;
   let motorsOffBy: string | null = null;
   for (const command of commandsIn(filled)) {
     const text = withoutBraces(`${command.name} ${command.parameters}`.trim());
-    // Marlin's `M84 S` only sets a timeout, and `M84 E` spares the axes. Klipper, which lists its commands, stops all.
+    // Marlin's `M84 S` only sets a timeout, and `M84 E` leaves the axes on. On Klipper, the only firmware
+    // with `known` commands, both stop all motors.
     if (isMissing(command, known) || (known === undefined && /^M(?:18|84) (?:S\d+|E)$/.test(text))) continue;
     head.run(command);
     stated.run(command);
@@ -105,11 +112,12 @@ function findHazard(filled: string, printer: Printer, heightMm: number): Snippet
       const hidesHeight = !isMove(command) && (effect === 'moveZ' || effect === 'homeZ');
       if (hidesHeight) head.position.Z = NaN;
       if (hidesHeight || effect === 'unknown') stated.position.Z = NaN;
-      // A plate changer works at any height. Otherwise, only a move that is known to be below the top pushes the part.
+      // A plate changer works at any height. Otherwise, only a move that is known to be below the part's top
+      // pushes the part.
       isPushedOff ||= effect === 'moveXY' && (printer.stackSize !== null || stated.position.Z < heightMm);
     }
   }
-  // The upload can put off the snippet's own `M84` until after the end code, but not one that is in a macro.
+  // The upload can move the snippet's own `M84` to after the end code, but not one that is inside a macro.
   return motorsOffBy !== null && !/^M\d/.test(motorsOffBy) && endMacroMoves(known)
     ? { problem: 'motorsOff', text: motorsOffBy }
     : null;
@@ -148,7 +156,9 @@ export function sampleSnippet(printer: Printer, heightMm: number): string {
 const sampleCommands = (printer: Printer): GcodeCommand[] =>
   [SAMPLE_HEIGHT_MM, 1].flatMap((heightMm) => commandsIn(sampleSnippet(printer, heightMm)));
 
-/** The waits in a printer's snippet that Klipper skips without a word. See https://www.klipper3d.org/G-Codes.html. */
+/**
+ * The waits in a printer's snippet that Klipper silently ignores. See https://www.klipper3d.org/G-Codes.html.
+ */
 export function ignoredWaits(printer: Printer): string[] {
   const known = printer.connection?.commands;
   const builtIn = sampleCommands(printer).filter(({ name }) => known && !known[name]);

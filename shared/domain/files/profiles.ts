@@ -1,4 +1,4 @@
-/** The slicers that PrintRaft runs, and the files whose settings they can take. */
+/** The slicers that PrintRaft runs, and which sliced files can serve as their profiles. */
 import { compareNatural } from '../../lib/strings.ts';
 import { type LibraryFile, SLICER_NAMES } from './schema.ts';
 
@@ -8,10 +8,10 @@ type SlicerFacts = Readonly<{
   label: string;
   /** The file formats that include this slicer's settings. */
   formats: readonly LibraryFile['format'][];
-  /** The first and the last release that PrintRaft can run. A profile may be older. */
+  /** The oldest and the newest release that PrintRaft can run. A profile may come from an older one. */
   oldest: string;
   newest?: string;
-  /** Each profile has to pass a test part, and its first plate waits for a person. */
+  /** If true, each profile has to slice a test part first, and a person has to approve its first plate. */
   isExperimental: boolean;
 }>;
 
@@ -28,14 +28,16 @@ export const SLICER_FACTS: Record<SlicerName, SlicerFacts> = {
   BambuStudio: { label: 'Bambu Studio', formats: ['3mf'], oldest: '2.8', isExperimental: true },
 };
 
-/** The slicer that made a profile. Without one, the task is to convert a STEP file, which only PrusaSlicer does. */
+/**
+ * The slicer that made a profile. A task without a profile converts a STEP file, which only PrusaSlicer does.
+ */
 export const slicerOf = (profile: Pick<LibraryFile, 'slicer'> | null): SlicerName =>
   SLICER_NAMES.find((name) => name === profile?.slicer) ?? 'PrusaSlicer';
 
 export const isExperimental = (profile: Pick<LibraryFile, 'slicer'> | null): boolean =>
   SLICER_FACTS[slicerOf(profile)].isExperimental;
 
-/** As people say it: `02.08.01.55` is 2.8.1. */
+/** A version as people say it: `02.08.01.55` is 2.8.1. */
 export const shortVersion = (version: string | null, parts = 3): string =>
   (/^\d+(?:\.\d+)*/.exec(version ?? '')?.[0] ?? '0').split('.', parts).map(Number).join('.');
 
@@ -57,7 +59,7 @@ export function neededVersion(profile: LibraryFile | null, name = slicerOf(profi
 export const canUse = (name: SlicerName, version: string, profile: LibraryFile | null): boolean =>
   !isSlicerTooNew(name, version) && compareNatural(shortVersion(version), neededVersion(profile, name)) >= 0;
 
-/** The filaments of a profile, by the slicer's numbers from 0. */
+/** The tool numbers of a profile's filaments, counted from 0. */
 export const toolsOf = ({ plates: [plate] }: LibraryFile): number[] =>
   plate?.filaments.map(({ tool }) => tool) ?? [];
 
@@ -74,6 +76,9 @@ export function whyNotProfile(file: LibraryFile): 'notProfile' | 'twoNozzles' | 
   return isLoadable && [1, 2].includes(filaments.length) && isOneMaterial ? null : 'notProfile';
 }
 
-/** Whether a plate that this version slices with a profile is the first of its kind, and so has to wait for a person. */
+/**
+ * Whether a plate from this profile and slicer version has to wait for a person, because the slicer is
+ * experimental and no such plate has been approved yet.
+ */
 export const isUnproven = (profile: LibraryFile, version: string | null): boolean =>
   isExperimental(profile) && !profile.approvedVersions.includes(version ?? '');

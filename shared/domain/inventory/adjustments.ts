@@ -1,4 +1,7 @@
-/** Keeps each part's lots equal to what is on hand. A change that no print, shipment or return explains is an adjustment. */
+/**
+ * Keeps each part's lots equal to what is on hand. A lot is the pieces that came from one print. A change
+ * that no print, shipment or return explains is recorded as an adjustment.
+ */
 import { addTo } from '../../lib/maps.ts';
 import { edit } from '../handler.ts';
 import type { Order, Part } from '../model.ts';
@@ -9,13 +12,16 @@ import type { Draft } from '../state/draft.ts';
 import { type Id, inIdOrder } from '../text.ts';
 import { countOfLots, joinLots, negatedLots, originOf, takeLots } from './lots.ts';
 
-/** Why parts were lost or found. `print` is the one whose good parts were corrected. */
+/** Why parts were lost or found. `print` is set if the cause is a correction of that print's good parts. */
 export type Reason = Readonly<{ cause: string; chargedTo: ChargedTo; print?: Id | null; member?: number }>;
 
 export const setLots = (draft: Draft, { id }: Part, lots: Lots) =>
   edit(draft, 'parts', id, { lots, hasHistory: true });
 
-/** The adjustments that a cause has made so far, as signed lots. Its part may have been merged or split since. */
+/**
+ * The adjustments that a cause has made so far, as lots with signed quantities. All parts are searched, since
+ * this one may have been merged or split since.
+ */
 export function adjustedBy(draft: Draft, part: Part, cause: string): Lots {
   const hasCause = (other: Part) =>
     other.id !== part.id && other.adjustments.some((adjustment) => adjustment.cause === cause);
@@ -35,8 +41,8 @@ function addAdjustment(
 }
 
 /**
- * Writes off lots today: those that the same cause has added, then those of its print, and then the oldest. Counting 2
- * fewer clips of 0.75 each writes off 1.50.
+ * Writes off `count` pieces, dated today. It first takes the lots that the same cause added, then those of
+ * the reason's print, and then the oldest. Counting 2 fewer clips of 0.75 each writes off 1.50.
  */
 export function writeOff(draft: Draft, id: Id | null, count: number, reason: Reason): void {
   const part = draft.get('parts', id);
@@ -48,7 +54,10 @@ export function writeOff(draft: Draft, id: Id | null, count: number, reason: Rea
   addAdjustment(draft, part, reason, negatedLots(taken));
 }
 
-/** Adds lots today: those that the same cause has written off, and then a new one. Parts that were only counted cost nothing. */
+/**
+ * Adds `count` pieces, dated today. It first brings back the lots that the same cause wrote off, and makes a
+ * new lot of the rest. Parts that were only counted cost nothing.
+ */
 export function writeBack(draft: Draft, id: Id | null, count: number, reason: Reason): void {
   const part = draft.get('parts', id);
   if (part === undefined || count <= 0) return;
@@ -82,7 +91,10 @@ function unexplainedGains(draft: Draft): Map<Id, number> {
   return gains;
 }
 
-/** An undo has the cause of the activity that it reverses, so that it brings back the same lots. */
+/**
+ * The reason for the current command's adjustments. An undo gets the cause of the activity that it reverses,
+ * so that it brings back the same lots.
+ */
 function reasonOfCommand(draft: Draft): Reason {
   let activity = draft.getArchived('activity', String(draft.archiveLength('activity')));
   while (activity?.undoes) activity = draft.getArchived('activity', activity.undoes);

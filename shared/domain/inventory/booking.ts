@@ -21,12 +21,18 @@ import { takeScrapped, takeScrappedOf } from './scrap.ts';
 import { addStock, takeStock } from './stock.ts';
 import { distinct } from '../../lib/arrays.ts';
 
-/** Where parts go: to the item of `job`, as far as it lacks them, and otherwise to the stock of `part`. */
+/**
+ * Where parts go: to the order item that `job` prints for, up to the number that it lacks, and the rest to
+ * the stock of `part`.
+ */
 type Place = Pick<Output, 'part' | 'job'>;
-/** What a cleared print has made, by today's records. */
+/** What a cleared print has made, according to the current records. */
 type Made = Pick<Output, 'part' | 'job' | 'booked'>;
 
-/** Books the difference between what a print has made and what it has booked. */
+/**
+ * Brings orders and stock in line with a print, by booking the difference between what it has made and what
+ * was booked for it before.
+ */
 export function bookPrint(draft: Draft, print: Print): void {
   const yields = print.collectedAt === null || isUndoneStart(print) ? [] : yieldsOf(draft, print);
   const members = distinct(
@@ -44,9 +50,9 @@ export function bookPrint(draft: Draft, print: Print): void {
 
 function madeBy({ print, job, part: currentPart }: Yield, output: Output | undefined): Made {
   const bookedJob = print.member === undefined ? undefined : output?.job;
-  // A substitute is not what the job asked for, so its parts go to stock.
+  // A print in substitute filament is not what the job asked for, so its parts go to stock.
   const owner = print.substitute ? null : (bookedJob ?? job?.id ?? null);
-  // Parts that are booked already stay with their part, even if their plate has moved to another since.
+  // Pieces that are booked already stay with their part, even if their plate has since moved to another part.
   const isFirstGood = output?.booked.quantity === 0 && goodPartsOn(print) > 0;
   const part = output?.job === owner && !isFirstGood ? output.part : currentPart;
   return {
@@ -80,7 +86,10 @@ function receive(draft: Draft, print: Share, made: Made): Output {
   };
 }
 
-/** The good parts that never reached the shelf. A plate of 4 tags for an order of 1 has 3. */
+/**
+ * How many good parts were discarded instead of booked. For a plate of 4 name tags and an order of 1, it is
+ * 3.
+ */
 function discardedOf(draft: Draft, { part: id, booked, received }: Output, cause: string): number {
   const part = getPart(draft, id);
   const adjusted = part ? countOfLots(adjustedBy(draft, part, cause)) : 0;
@@ -107,8 +116,8 @@ function correct(draft: Draft, print: Print, output: Output, made: Made | null):
     count > 0 ? countOf(takeScrappedOf(draft, output.part, print.id, count, sameAs(booked))) : 0;
   const { lost, missing } = takeBack(draft, output, count - scrapped, sameAs(booked), isOtherKind);
   const added = (made?.booked.quantity ?? 0) - unchanged;
-  // Parts that were shipped or discarded could not be taken back. So that they are not counted twice, they are not
-  // given again.
+  // Parts that were shipped or discarded could not be taken back. They are left out of the new booking, or
+  // they would count twice.
   const notTakenBack = output.gone + missing + discarded;
   const givenCount = Math.max(0, added - notTakenBack);
   if (made) distribute(draft, made, { ...made.booked, quantity: givenCount });
@@ -130,7 +139,8 @@ function correct(draft: Draft, print: Print, output: Output, made: Made | null):
 }
 
 /**
- * Takes back the lot of a print whose clearing was undone. If none of it has been used, it was never received.
+ * Takes back the lot of a print whose clearing was undone. If none of the lot has been used, this returns
+ * null, as if the print had never been booked.
  * @param lost how many parts have been taken back
  */
 function undoReceipt(
@@ -154,7 +164,10 @@ function undoReceipt(
   return isUnused ? null : { ...output, received: { ...output.received, quantity } };
 }
 
-/** Books the rejection of an archived job's parts, or with a negative number its undo. That changes no print. */
+/**
+ * Books the rejection of an archived job's parts or, if `rejected` is negative, its undo. No print record
+ * changes.
+ */
 export function bookArchivedRejects(draft: Draft, job: Job, rejected: number): void {
   const last = draft.getLiveOrArchived('prints', job.print);
   const made = (last?.substitute ? null : last?.madeOf) ?? madeOf(job.materials);
@@ -166,7 +179,7 @@ export function bookArchivedRejects(draft: Draft, job: Job, rejected: number): v
     const count = rejected - countOf(takeScrapped(draft, part, rejected, isAlike));
     return writeOff(draft, part, takeBack(draft, place, count, isAlike, false).lost, reason);
   }
-  // Parts that the rejection did not find, because they had been shipped, do not come back.
+  // An undo brings back only what the rejection took. Parts that had been shipped by then were not taken.
   const storedPart = draft.get('parts', part);
   const quantity = Math.min(
     -rejected,
@@ -207,22 +220,22 @@ function distribute(draft: Draft, { part, job }: Place, parts: StockEntry): void
 }
 
 /**
- * Takes back parts from the shelf, then from the order that they were printed for, and then from other orders. Shipped
- * parts are never taken.
- * @param isOtherKind whether they have turned out to be in another colour, or for another job. Their own order then
- * loses them first.
- * @returns how many were taken back, and how many could not be found
+ * Takes back parts from the shelf, then from the order that they were printed for, and then from other
+ * orders. Shipped parts are never taken.
+ * @param isOtherKind whether the parts have turned out to be in another colour, or for another job. They are
+ * then taken from their own order before the shelf.
+ * @returns how many were taken back (`lost`), and how many could not be found (`missing`)
  */
 function takeBack(draft: Draft, { part, job }: Place, count: number, filter: Filter, isOtherKind: boolean) {
   if (count === 0) return { lost: 0, missing: 0 };
-  let left = isOtherKind ? count : count - countOf(takeStock(draft, part, count, filter));
+  let remaining = isOtherKind ? count : count - countOf(takeStock(draft, part, count, filter));
   const { order, item } = itemOf(draft, job) ?? {};
-  if (order && item && left > 0) {
-    const { taken, rest } = take(item.allocated, left, filter);
-    left -= countOf(taken);
+  if (order && item && remaining > 0) {
+    const { taken, rest } = take(item.allocated, remaining, filter);
+    remaining -= countOf(taken);
     setAllocated(draft, order, item, rest);
   }
-  const missing = withdrawStock(draft, part, left, filter);
+  const missing = withdrawStock(draft, part, remaining, filter);
   return { lost: count - missing, missing };
 }
 
@@ -239,18 +252,18 @@ export const byUrgency = (a: Order, b: Order) =>
  */
 export function withdrawStock(draft: Draft, id: Id | null, count: number, filter: Filter): number {
   const part = getPart(draft, id)?.id;
-  let left = count - countOf(takeStock(draft, id, count, filter));
-  if (part === undefined || left === 0) return 0;
+  let remaining = count - countOf(takeStock(draft, id, count, filter));
+  if (part === undefined || remaining === 0) return 0;
   for (const order of draft.find('orders', byPart(part)).sort(byUrgency).reverse()) {
     const items = order.items.map((item) => {
       if (item.part !== part || !item.allocated.some(filter)) return item;
-      const { taken, rest } = take(item.allocated, left, filter);
-      left -= countOf(taken);
+      const { taken, rest } = take(item.allocated, remaining, filter);
+      remaining -= countOf(taken);
       return { ...item, allocated: rest };
     });
     if (items.some((item, position) => item !== order.items[position]))
       edit(draft, 'orders', order.id, { items });
-    if (left === 0) break;
+    if (remaining === 0) break;
   }
-  return left;
+  return remaining;
 }

@@ -31,7 +31,8 @@ const allocatedOf = (draft: Draft, { id }: Part): Stock =>
   allocatedParts(draft.find('orders', byPart(id))).get(id) ?? [];
 
 /**
- * Returns a filter for the parts that the count covers, and the material and colour that any additional ones get.
+ * Returns a filter for the parts that the count covers, and the material and colour for any parts that the
+ * count adds.
  * @param recorded the parts that the count is compared with
  */
 function countedIn(

@@ -32,7 +32,7 @@ function claimOf(shop: Records, job: Job, products: readonly Product[]): JobClai
   const takes = job.completedAt !== null || awaitsApproval(job) ? 'nothing' : 'anything';
   const { anyColour } = settingsOf(shop);
   let usable: Filter | undefined;
-  // A job in any colour keeps the colours of its first plate.
+  // A job that accepts any colour must stay with the colours of its first plate.
   const suitsFirstPlate = job.askedColours.length > 0 ? suiting(job.materials) : undefined;
   const suits: Filter = (made) =>
     (usable ??= usableBy(shop, item, anyColour, products))(made) && (suitsFirstPlate?.(made) ?? true);
@@ -48,7 +48,7 @@ function claimOf(shop: Records, job: Job, products: readonly Product[]): JobClai
   ];
 }
 
-/** The part that a print makes. That is its job's part, unless the plate belongs to another. */
+/** The part that a print makes. That is its job's part, unless the plate belongs to another part. */
 export function partOnPlate(shop: Pick<Shop, 'parts'>, print: Share, job: Job): Part | undefined {
   if (print.part !== undefined) return findPart(shop, print.part);
   const ownPart = findPart(shop, job.part);
@@ -61,7 +61,7 @@ export function partOnPlate(shop: Pick<Shop, 'parts'>, print: Share, job: Job): 
 const openJobs = ({ jobs }: Records, part: Part | undefined) =>
   [...jobs.values()].filter((job) => job.part === part?.id && job.completedAt === null).sort(inQueueOrder);
 
-/** The other plates on printers that serve these claims first. */
+/** The other plates on printers that were started for one of these claims. */
 function otherPlates({ prints }: Records, print: Print, claims: readonly JobClaim[]): Plate[] {
   const owners = new Map(claims.map((claim): [Id | null, Claim] => [claim.job.id, claim]));
   return [...prints.values()].flatMap(sharesOf).flatMap((other) => {
@@ -72,10 +72,11 @@ function otherPlates({ prints }: Records, print: Print, claims: readonly JobClai
 }
 
 /**
- * Where a finished plate's parts will go. Its own order is served first, and the spares are allocated like stock: of 12
- * clips, an order that lacks 10 gets 10, and the next order or the stock gets 2. Null for a plate that has no parts for
- * orders or stock.
- * @param badParts how many of its good parts are about to be rejected. For a mixed plate, reject its objects instead.
+ * Where a finished plate's parts will go. Its own order is served first, and the spares are allocated like
+ * stock: of 12 clips, an order that lacks 10 gets 10, and the next order or the stock gets 2. Null for a
+ * plate that has no parts for orders or stock.
+ * @param badParts how many of its good parts are about to be rejected. It is ignored for a mixed plate, whose
+ * objects are rejected by name.
  */
 export function destinationsOf(shop: Records, print: Print, badParts = 0): Destinations | null {
   if (print.members.length === 0) return destinationsOfShare(shop, print, badParts);

@@ -29,9 +29,12 @@ export type StockLevel = MadeOf &
     isLow: boolean;
     /** On printers for orders or for stock, including plates that wait to be cleared. */
     printing: number;
-    /** What waiting jobs for orders or for stock have to make. The spares of their plates depend on the printer. */
+    /**
+     * The parts that waiting jobs for orders or for stock have to make. Spares are not counted, since the
+     * plate's size depends on the printer.
+     */
     queued: number;
-    /** Of a bought part. */
+    /** How many of a bought part have been ordered from the supplier. */
     onOrder: number;
   }>;
 
@@ -48,7 +51,7 @@ export const NO_STOCK: StockLevel = {
   onOrder: 0,
 };
 
-/** What the open and ready ones among the orders will still take from stock, by bought part. */
+/** How many of each bought part the open and ready orders still need. */
 export function boughtPartsNeeded(orders: Iterable<Order>): ReadonlyMap<Id, number> {
   const needed = new Map<Id, number>();
   for (const order of orders)
@@ -77,13 +80,16 @@ export const allocatedParts = (orders: Iterable<Order>): ReadonlyMap<Id, Stock> 
       ]),
   );
 
-/** @param allocated from `allocatedParts` */
+/**
+ * A part's pieces on the shelf, plus those set aside for orders.
+ * @param allocated from `allocatedParts`
+ */
 export const onHandOf = ({ id, stock }: Part, allocated: ReadonlyMap<Id, Stock>): Stock =>
   withEntries(stock, allocated.get(id) ?? []);
 
 /**
- * A bought part's level. With 20 magnets on hand and orders for 24, all 20 are set aside. If more were shipped than
- * were ever counted, 0 are on hand, and not fewer.
+ * A bought part's level. With 20 magnets on hand and orders for 24, all 20 are set aside. If more were
+ * shipped than were ever counted, the level shows 0 on hand, never a negative number.
  */
 export function boughtLevel({ stock, reorderBelow, onOrder, retired }: Bought, needed: number): StockLevel {
   const onHand = Math.max(0, stock);
@@ -112,14 +118,15 @@ type Sources = Readonly<{
   products: readonly Product[];
   /** What each order item has set aside. */
   allocated: readonly Stock[];
-  /** For orders or for stock. */
+  /** The uncleared prints and the open jobs that make the part for orders or for stock. */
   plates: readonly Print[];
   jobs: readonly Job[];
 }>;
 
 function printedLevels(shop: StockRecords, part: Part, sources: Sources): StockLevel[] {
   const levels = new Map<string, { -readonly [K in keyof StockLevel]: StockLevel[K] }>();
-  // A level is also found by `suits`, so that a job for #000000 counts in the row of the parts that are called Black.
+  // Finds or adds the level for a material and colour. `suits` also accepts a close match, so that a job for
+  // #000000 counts in the row of the parts that are called Black.
   function levelOf({ material, colours }: MadeOf, suits: Filter = () => false) {
     const key = stockKey({ material, colours });
     const known = levels.get(key) ?? levels.values().find(suits);
@@ -152,9 +159,9 @@ function printedLevels(shop: StockRecords, part: Part, sources: Sources): StockL
 const knownLevels = new WeakMap<Part, Readonly<{ sources: readonly unknown[]; levels: StockLevel[] }>>();
 
 /**
- * Reads the shop once, and returns a function that gives a part's levels. A printed part has one for each colour that is
- * on hand, wanted in stock or on its way, and so may have none. If two products each keep 3 of one clip, the clip has a
- * minimum of 6, and its job counts once.
+ * Reads the shop once, and returns a function that gives a part's levels. A printed part has one level for
+ * each colour that is on hand, wanted in stock or on its way, so it may have none. If two products each keep
+ * 3 of the same clip, the clip has a minimum of 6, and its job is counted once.
  */
 export function stockLevels(shop: StockRecords): (part: Part) => readonly StockLevel[] {
   const { anyColour } = settingsOf(shop);

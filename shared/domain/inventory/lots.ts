@@ -1,4 +1,4 @@
-/** Arithmetic on lots. */
+/** Arithmetic on lots. A lot is the pieces of a part that came from one print. */
 import { sumBy } from '../../lib/arrays.ts';
 import { canonical } from '../canonical.ts';
 import type { Lot, Lots } from '../parts/lot-schema.ts';
@@ -17,10 +17,13 @@ export const originOf = <P extends Lot['print']>(print: P, member: number | unde
 const keyOf = ({ print, member, unitCost }: Lot) =>
   print === null ? (unitCost ? canonical(unitCost) : '') : `${print}/${member}`;
 
-/** Prints are numbered as they start. Parts without a print count as older than any. */
+/**
+ * Sorts lots oldest first. Prints are numbered in the order in which they start, and lots without a print
+ * count as the oldest.
+ */
 const byAge = (a: Lot, b: Lot) => byId(a.print ?? '', b.print ?? '');
 
-/** Adds up the lots of each print, oldest first, and drops those of which nothing is left. */
+/** Merges the lots of the same print, drops those with nothing left, and sorts the rest oldest first. */
 export function joinLots(...lists: readonly Lots[]): Lots {
   const joined = new Map<string, Lot>();
   for (const lot of lists.flat())

@@ -32,8 +32,9 @@ function platesAffectedBy(draft: Draft, { table, id }: Touched): readonly PlateR
 }
 
 /**
- * The plates that a person had sliced for an order whose cancellation has just been undone. One is left out if any of
- * its parts has another mixed plate, which may have replaced it.
+ * The plates that a person had sliced for an order whose cancellation has just been undone, if over half of
+ * their objects are wanted again. A plate is left out if any of its parts has another mixed plate, which may
+ * have replaced it.
  */
 function platesToReopen(draft: Draft, touched: Touched): readonly PlateRef[] {
   if (touched.table !== 'orders' || touched.before?.state !== 'cancelled') return [];
@@ -60,7 +61,7 @@ const partsNeeded = (draft: Draft, part: Id) =>
     sumBy(order.items, (item) => (item.part === part ? Math.max(0, neededParts(order, item)) : 0)),
   );
 
-/** The jobs of orders that wait for a member's part as it is on the plate, in queue order. */
+/** The orders' jobs that could use a member's part from this plate, in queue order. */
 function jobsWaitingFor(draft: Draft, { part, entry }: MemberOfPlate): Job[] {
   if (isOutdated(part, entry) || part.supersededBy !== null) return [];
   const material = materialOf(libraryOf(draft), entry);
@@ -88,8 +89,8 @@ function reviewAutomatic(draft: Draft, members: readonly MemberOfPlate[]): Statu
 }
 
 /**
- * A plate that a person sliced stays while over half of its objects are wanted in one filament: 7 of 12 will do, but
- * not 6.
+ * A plate that a person sliced is kept while over half of its objects are wanted in the same filament: 7 of
+ * 12 will do, but not 6.
  */
 function reviewHandSliced(draft: Draft, plate: PlateRef, members: readonly MemberOfPlate[]): StatusOf {
   const waiting = new Map(members.map((listed) => [listed, jobsWaitingFor(draft, listed)]));
@@ -152,8 +153,9 @@ function mustNotStart(draft: Draft, print: Print): boolean {
 }
 
 /**
- * Call after `settle`.
- * @returns the changes that are due. Jobs and orders have to follow them, as they follow a command.
+ * Reviews the mixed plates that a command has affected. Call it after `settle`.
+ * @returns the changes to make. After each, jobs and orders have to be brought up to date, as after a
+ * command.
  */
 export function reviewMixedPlates(draft: Draft): (() => void)[] {
   const reopened = draft

@@ -22,10 +22,13 @@ export const isLive = (draft: Draft, job: Job) =>
 export const liveJobs = (draft: Draft, ids: readonly Id[]): Job[] =>
   ids.flatMap((id) => draft.get('jobs', id) ?? []).filter((job) => isLive(draft, job));
 
-/** What a print makes of one part, and the job whose order that is for, if any. */
+/**
+ * What a print makes of one part, and the job that those pieces are for, if any. `isStarter` says that this
+ * job started the print.
+ */
 export type Yield = Readonly<{ print: Share; part: Id | null; job: Job | undefined; isStarter: boolean }>;
 
-/** Empty unless the print is for an order or for stock. */
+/** What a print makes, for each of its parts. Empty unless the print is for an order or for stock. */
 export function yieldsOf(draft: Draft, print: Print): Yield[] {
   const starter = findOwnedJob(draft, print.job);
   if (starter === undefined) return [];
@@ -34,7 +37,8 @@ export function yieldsOf(draft: Draft, print: Print): Yield[] {
   return sharesOf(print).map((share) => {
     const part = getPart(draft, share.part)?.id ?? null;
     const job = findOwnedJob(draft, share.job);
-    // A member's job that has printed nothing itself may have moved on to a new version.
+    // A member's job may have moved to a new version of the part since, if it has printed nothing itself.
+    // These pieces are then not for that job.
     const isForPart = getPart(draft, job?.part)?.id === part;
     return { print: share, part, job: isForPart ? job : undefined, isStarter: share.job === print.job };
   });

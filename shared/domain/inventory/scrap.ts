@@ -17,7 +17,7 @@ import { countOfLots } from './lots.ts';
 
 const reasonFor = (part: Id, chargedTo: ChargedTo): Reason => ({ cause: `scrap/${part}`, chargedTo });
 
-/** The lines that the command has changed, by their part. */
+/** The lines of the orders that the command has changed, by their part. */
 function touchedLines(draft: Draft): Map<Id, ChargedTo> {
   const orders = draft
     .touched()
@@ -27,7 +27,10 @@ function touchedLines(draft: Draft): Map<Id, ChargedTo> {
   );
 }
 
-/** Scraps any such parts that the command has left on the shelf. A personalised one is charged to its order. */
+/**
+ * Scraps the unusable parts that the command has left on the shelf. A personalised part is charged to its
+ * order.
+ */
 export function scrapUnusable(draft: Draft): void {
   let lines: Map<Id, ChargedTo> | undefined;
   for (const { table, id } of [...draft.touched()]) {
@@ -73,7 +76,7 @@ export function takeScrappedOf(draft: Draft, id: Id | null, print: Id, count: nu
   return takeScrapped(draft, id, Math.max(Math.min(count, ownScrap), count - countIn(part.lots)), filter);
 }
 
-/** Gives an item back up to `count` of its personalised parts, now that it wants them again. */
+/** Gives an item back up to `count` of its scrapped personalised parts, now that it wants them again. */
 export function withScrapped(draft: Draft, order: Order, item: OrderItem, count: number): OrderItem {
   const taken = draft.get('parts', item.part)?.personal ? takeScrapped(draft, item.part, count) : [];
   if (taken.length === 0) return item;

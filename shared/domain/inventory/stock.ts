@@ -20,7 +20,7 @@ import { Colour, type Product } from '../catalogue/schema.ts';
 
 /** The lowest priority, so that stock is printed only when a printer has nothing else to do. */
 const STOCK_PRIORITY = -9;
-/** Keeps a job within the limit on plates. */
+/** The most parts in one job for stock. This keeps the job within the limit on plates. */
 export const MAX_STOCK_JOB_PARTS = 10_000;
 
 type Minimum = Readonly<{ choice: PartChoice; made: MadeOf; quantity: number }>;
@@ -54,8 +54,9 @@ const shortfallOf = (draft: Draft, { choice, quantity }: Minimum) =>
   Math.min(MAX_STOCK_JOB_PARTS, quantity - countOf(stockOf(draft, choice.part), usableIn(draft, choice)));
 
 /**
- * Gives each minimum stock that lacks parts a job. Only a fall in stock, a count or a change to a product or its
- * part calls this, so a stock job that a person cancels is not recreated until then.
+ * Creates a job for each minimum stock that lacks parts and has none. This is called only when stock falls or
+ * is counted, or a product or its part changes. A stock job that a person cancels therefore stays cancelled
+ * until then.
  */
 export function restock(draft: Draft, part: Id, meta: Meta): void {
   for (const [key, minimum] of minimumsIn(draft, part)) {

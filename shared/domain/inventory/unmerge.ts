@@ -31,7 +31,10 @@ function move(draft: Draft, from: Part, to: Part, parts: Stock): void {
   }
 }
 
-/** Notes what each part that the command has merged had on hand before. */
+/**
+ * For each part that the command has merged into another, notes what it had on hand, in case the merge is
+ * undone.
+ */
 export function rememberMerges(draft: Draft): void {
   const touched = [...draft.touched()];
   let allocated: ReadonlyMap<Id, Stock> | undefined;

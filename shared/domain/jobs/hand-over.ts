@@ -20,7 +20,8 @@ export const handOverJob = command(
     if (job === undefined) return notFound('jobs', id);
     if (isOwned(job)) return refuse({ code: 'ownedHandOver', params: { job: id } });
     if (job.status !== 'Done') return refuse({ code: 'notFinished', params: { job: id } });
-    // Another workstation's clock may have been ahead when the job ended.
+    // The hand-over is never dated before the job's end, which another workstation's clock may have put in
+    // the future.
     if (!isHandedOver(job)) setHandedOver(draft, job, Math.max(at, job.completedAt ?? at));
     return accept(id);
   },

@@ -3,7 +3,7 @@ import { weakMemo } from '../../lib/weak-memo.ts';
 import { wantedKey } from './suitability.ts';
 import { awaitsApproval, type Job } from './schema.ts';
 
-/** Equal for jobs that one load of filament serves. */
+/** A key that is equal for jobs that can be printed from the same spools. */
 export const filamentKey = ({ materials }: Pick<Job, 'materials'>): string =>
   JSON.stringify(
     materials
@@ -18,8 +18,8 @@ const requirementsOf = weakMemo((job: Job): string => {
 });
 
 /**
- * Whether two jobs have the same filament, printer requirements and priority. They must also have the same sender, who
- * may see the other parts on the plate.
+ * Whether two jobs have the same filament, printer requirements and priority. They must also have the same
+ * sender, since a sender may see the other parts on the plate.
  */
 export const canSharePlate = (a: Job, b: Job): boolean => requirementsOf(a) === requirementsOf(b);
 

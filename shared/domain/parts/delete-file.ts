@@ -27,7 +27,10 @@ import { isPrintable, type Part, type PartChoice } from './schema.ts';
 
 const MAX_DELETED_PARTS = 200;
 
-/** The parts that keep a file when it is deleted from the `chosen` parts: those of all other senders. */
+/**
+ * If several people have sent the same file, deleting it from the `chosen` parts removes it only for their
+ * senders. This returns the other senders' parts, which keep the file.
+ */
 export function partsKeeping(parts: readonly Part[], chosen?: readonly Id[]): Part[] {
   const losingSenders = parts
     .filter(({ id }) => chosen?.includes(id) ?? true)
@@ -72,7 +75,8 @@ export const deleteFile = command(
     );
     if (refusal !== null) return refuse(refusal);
     if (keeping.length === 0) draft.remove('files', id);
-    // An earlier version goes on listing the file, so that it is known for the old design if it is added again.
+    // An earlier version of a part keeps listing the file, so that the file is recognised as the old design
+    // if it is added again.
     for (const part of parts.filter(({ supersededBy }) => supersededBy === null || keeping.length > 0))
       removePlates(draft, withoutModel(draft, part, id), id);
     return accept(id);
@@ -133,12 +137,13 @@ type Work = {
 };
 
 /**
- * Returns a refusal if open work needs a plate of the file and no other plate can do it, otherwise null.
+ * Returns a refusal if open work needs a plate of the file and no other plate can replace it, and otherwise
+ * null.
  *
- * Another plate will do if it has the same material and number of colours, and fits the model and nozzle of a printer
- * of the shop, or of the job's assigned one.
- * @param others the files that are to be deleted along with it
- * @param keeping the parts that keep it
+ * Another plate will do if it has the same material and number of colours, and fits the model and nozzle of
+ * one of the shop's printers, or of the job's assigned printer.
+ * @param others the files that are to be deleted along with this one
+ * @param keeping the parts that keep the file
  */
 export function checkDeletable(
   library: Library,

@@ -1,4 +1,7 @@
-/** Which prints a part's pieces came from. Only quantities and dates are stored; `costing/` works out what they cost. */
+/**
+ * Lots record which prints a part's pieces came from. Only quantities and dates are stored; `costing/` works
+ * out what they cost.
+ */
 import { z } from 'zod';
 import { Count } from '../quantities.ts';
 
@@ -20,7 +23,7 @@ export const Lot = z.strictObject({
 });
 export type Lot = Readonly<z.output<typeof Lot>>;
 
-/** Oldest first. */
+/** A part's lots, oldest first. */
 export const Lots = z.array(Lot).readonly();
 export type Lots = readonly Lot[];
 

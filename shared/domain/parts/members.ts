@@ -22,7 +22,7 @@ import {
 
 export type MemberOfPlate = Readonly<{ part: Part; entry: PartPlate; member: Member }>;
 
-/** Empty unless the plate is mixed. */
+/** The parts that a mixed plate makes. Empty for any other plate. */
 export const membersOf = (draft: Draft, plate: PlateRef): MemberOfPlate[] =>
   partsWith(draft, plate).flatMap((part) => {
     const entry = entryOf(part, plate);
@@ -45,14 +45,15 @@ export function putMember(draft: Draft, id: Id, plate: FilePlate, member: Member
 }
 
 /**
- * A part's objects on a plate. `amount` measures them in the same unit for all parts: their filament, or just their
- * number.
+ * A part's objects on a plate. `amount` is their filament length or, if that is not known for every part,
+ * their number.
  */
 type Contents = Readonly<{ part: Part; objects: readonly string[]; amount: number }>;
 
 /**
- * Adds a mixed plate to each part that it makes, with that part's share of the filament. Objects of 10 g and 20 g get a
- * third and two thirds, also of the prime tower, the skirt and any strays.
+ * Adds a mixed plate to each part that it makes, with that part's share of the filament. Objects of 10 g and
+ * 20 g get a third and two thirds. The prime tower, the skirt and any unknown objects are shared in the same
+ * ratio.
  * @param statusOf the plate's state and jobs for a part. By default it is open and serves no job.
  */
 export function addMembers(

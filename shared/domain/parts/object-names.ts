@@ -1,6 +1,7 @@
 /**
- * Names the objects on a mixed plate, and finds their parts again. `PT0142KMQX1` is the first copy of part PT-0142, as its
- * model was at the time. Slicers reorder and drop objects, so only the name tells which is which.
+ * Names the objects on a mixed plate, and finds their parts again. `PT0142KMQX1` is copy 1 of part PT-0142,
+ * and `KMQX` is a hash of the part's model at the time. Slicers reorder and drop objects, so only the name
+ * tells which is which.
  */
 import type { Plate } from '../files/schema.ts';
 import { fnv1a } from '../state/fnv.ts';
@@ -9,7 +10,7 @@ import type { Library } from './plates.ts';
 import { type Part, type PartModel, sourceOf } from './schema.ts';
 import { upperCase } from '../letter-case.ts';
 
-/** Without vowels, they spell no word. */
+/** The letters of the hash. There are no vowels, so that it never spells a word. */
 const LETTERS = 'BCDFGHJKLMNPQRSTVWXZ';
 const NAME = /(?<![A-Z\d])PT(\d{4,12})[B-DF-HJ-NP-TV-XZ]{4}(\d{1,2})(?![A-Z\d])/;
 
@@ -19,7 +20,7 @@ function hashOf(model: PartModel): string {
   return [0, 1, 2, 3].map(letterAt).join('');
 }
 
-/** An id that a person has chosen may be anyone's text, so it never names an object. */
+/** Only generated ids go into object names. An id that a person has chosen could contain any text. */
 export const canBeNamed = ({ id }: Pick<Part, 'id'>): boolean => /^PT-\d{4,12}$/.test(id);
 
 export const objectNamesOf = (id: Id, model: PartModel, copies: number): string[] =>
@@ -29,9 +30,10 @@ export const objectNamesOf = (id: Id, model: PartModel, copies: number): string[
 export const objectNameIn = (label: string): string | undefined => NAME.exec(upperCase(label))?.[0];
 
 /**
- * - `unknown`: it is no part of this shop.
- * - `doubled`: an earlier object has its name.
- * - `outdated`: its part has another model, other settings or a new version by now.
+ * Why an object on a plate cannot be used:
+ * - `unknown`: it is not a part of this shop.
+ * - `doubled`: an earlier object has the same name.
+ * - `outdated`: its part has since got another model, other settings or a new version.
  */
 export const OBJECT_PROBLEMS = ['unknown', 'doubled', 'outdated'] as const;
 

@@ -18,8 +18,9 @@ export const hasWorked = (draft: Draft, file: LibraryFile): boolean =>
   );
 
 /**
- * Each printer model, nozzle and material has one profile for each number of colours. One that works stays until the new
- * one has passed its test, so a file that the slicer cannot use stops nothing.
+ * Retires the profiles that `file` replaces, since each printer model, nozzle and material has one profile
+ * for each number of colours. A working profile stays until the new one has passed its test, so a file that
+ * the slicer cannot use stops nothing.
  */
 export function replaceProfiles(draft: Draft, file: LibraryFile): void {
   const works = hasWorked(draft, file);
@@ -43,7 +44,10 @@ export function retryTests(draft: Draft, profile?: Id): void {
   }
 }
 
-/** The plate as it is once a person has approved one from its profile. */
+/**
+ * The plate without its `isUnproven` mark, which goes once a person has approved a plate from the same
+ * profile.
+ */
 export function asProven(entry: PartPlate): PartPlate {
   if (!entry.slice?.isUnproven) return entry;
   const { isUnproven: _isUnproven, ...slice } = entry.slice;

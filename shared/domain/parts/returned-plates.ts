@@ -1,4 +1,7 @@
-/** What has become of a file that a person has sliced from a downloaded plate. */
+/**
+ * A person can download a mixed plate, slice it and send the file back. This says what has become of such a
+ * file.
+ */
 import type { LibraryFile } from '../model.ts';
 import { identifyObjects, type KnownObject } from './object-names.ts';
 import { entryOf, type Library } from './plates.ts';
@@ -15,7 +18,8 @@ export function returnedPlates(
     const memberOf = ({ part }: KnownObject) => entryOf(part, { fileId, plateIndex: index })?.member;
     const found = identifyObjects(shop, plate);
     const members = found.flatMap((object) => memberOf(object) ?? []);
-    // A submitter's file is their own, whatever its objects are called.
+    // A plate with usable objects but no members was never treated as mixed. A submitter's file, for example,
+    // is their own whatever its objects are called.
     if (found.length === 0 || (members.length === 0 && found.some(({ problem }) => problem === null)))
       return [];
     const isQueued = members.some(({ state }) => state !== 'withdrawn');

@@ -1,4 +1,7 @@
-/** Which filament a running print takes from a slot. The slot cannot say: a tray forgets its filament when it runs out. */
+/**
+ * Which filament a running print takes from a slot. The slot's own report is not enough, because a tray
+ * forgets its filament when it runs out.
+ */
 import { z } from 'zod';
 import { materialFamily } from '../filaments/matching.ts';
 import { compareMaterials, familyOf } from '../filaments/materials.ts';
@@ -25,7 +28,10 @@ const summaryOf = (filament: Filament): PrintFilament => ({
   colour: filament.colour,
 });
 
-/** The materials that are fed from a place. An outside print may take any of them from a slot that it has yet to name. */
+/**
+ * The print's materials that are fed from a slot or spool. For a print that was started outside PrintRaft, a
+ * material whose slot is not known yet may come from any slot.
+ */
 function materialsAt(
   { outside, materials, reading }: Print,
   { slot, from }: Place,
@@ -58,7 +64,8 @@ export function printFilament(shop: Records, print: Print, place: Place): PrintF
   const inSlot = noted ? { material: noted.material, colour: noted.colour } : old && summaryOf(old);
   if (inSlot && noted && (noted.isChosen || print.outside === null)) return inSlot;
   const planned = materials.flatMap((material) => plannedFilament(shop, print, material) ?? []);
-  // No preflight has compared the file with the slot. If the file says PETG and the records say PLA, the file decides.
+  // Preflight has not compared this file with the slot, so they may disagree. If the file says PETG and the
+  // records say PLA, the file decides.
   const agreesWithFile =
     inSlot && planned.some(({ material }) => compareMaterials(material, inSlot.material) !== 'other');
   const [first] = planned;

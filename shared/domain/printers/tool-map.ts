@@ -1,4 +1,7 @@
-/** Forgets a changer's own tool map once the owner has put it back, or been refused. See docs/development/printing.md#tools-and-slots. */
+/**
+ * Forgets a filament changer's original tool map once the printer's workstation has restored it, or the
+ * printer has refused it. See docs/development/printing.md#tools-and-slots.
+ */
 import { z } from 'zod';
 import { command, edit } from '../handler.ts';
 import { printerAt, STALE_REPORT } from '../machines/connected.ts';

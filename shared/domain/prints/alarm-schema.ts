@@ -1,4 +1,4 @@
-/** The stored sign that a print may have failed. See docs/development/printing.md#failure-detection. */
+/** An alarm records that a print may have failed. See docs/development/printing.md#failure-detection. */
 import { z } from 'zod';
 import { CameraFinding } from '../machines/schema.ts';
 

@@ -1,6 +1,7 @@
 /**
- * Raises a print's alarm, and records whether it was right. A print has at most one. Any workstation that sees the print
- * may report, so the commands name no generation. See docs/development/printing.md#failure-detection.
+ * Raises a print's alarm, and records whether it was right. A print has at most one. Any workstation that
+ * sees the print may report, so the commands do not check which workstation owns the printer. See
+ * docs/development/printing.md#failure-detection.
  */
 import { z } from 'zod';
 import { ById, command, edit, NO_PARAMS, notFound, refuse } from '../handler.ts';
@@ -77,7 +78,8 @@ export const dismissAlarm = command(
 );
 
 /**
- * Call after each command. Whoever says what became of a print has also answered its alarm.
+ * Sets the verdict of each changed print's alarm, since saying what became of a print also answers its alarm.
+ * Call it after each command.
  * @param isStated whether a person has stated the outcome in this command
  */
 export function judgeAlarms(draft: Draft, isStated: boolean): void {
@@ -93,8 +95,9 @@ export function judgeAlarms(draft: Draft, isStated: boolean): void {
 
 function verdictOn({ outcome, resolution, rejects }: Print, verdict: PrintAlarm['verdict']) {
   if (resolution?.outcome === 'failed') return 'failed';
-  // A heater fault or a cracked part does not prove an alarm right that a person has seen to be false.
+  // If a person has found the alarm false, a later heater fault or cracked part does not make it true.
   if (outcome === 'failed' || rejects.some(({ reason }) => reason !== SKIPPED)) return verdict ?? 'failed';
-  // The print has finished before its stop arrived, or the answer was undone, so the question is open again.
+  // A print that was judged failed has finished before it could be stopped, or the answer was undone. The
+  // alarm is open again.
   return verdict === 'failed' ? null : verdict;
 }

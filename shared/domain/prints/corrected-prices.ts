@@ -11,15 +11,15 @@ type Corrections = Readonly<{ priceCorrections: Pick<Shop['priceCorrections'], '
 const TOLERANCE = 1e-6;
 
 type Charge = Readonly<{
-  /** Names the price, as in `firstPrices`. */
+  /** Which price this is, as a key of `firstPrices`. */
   key: string;
   /** When it was charged, in epoch milliseconds. */
   at: number;
-  /** Null if there was no price at that time. */
+  /** The amount that was stored. Null if there was no price at that time. */
   stored: number | null;
-  /** What the first price that was set afterwards gives. */
+  /** Returns the amount at the first price that was set afterwards. */
   first: () => number | null;
-  /** What is charged at a price. By default, that price itself. */
+  /** Converts a price to the amount that is charged. By default, the two are the same. */
   amountAt?: (price: number, correction: PriceCorrection) => number | null;
 }>;
 

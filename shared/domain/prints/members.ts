@@ -11,9 +11,9 @@ import { filamentKey } from '../jobs/mixing.ts';
 import { upperCase } from '../letter-case.ts';
 
 /**
- * The members and the number of parts for a print of a mixed plate. Undefined if the plate is not mixed, or does not
- * make the starting job's part. A personalised part is charged to its last job even if that was cancelled, so that its
- * order line bears the cost.
+ * The members and the number of parts for a print of a mixed plate. Undefined if the plate is not mixed, or
+ * does not make the starting job's part. A personalised part is assigned to its last job even if that job was
+ * cancelled, so that its order line bears the cost.
  */
 export function mixedContents(
   draft: Draft,
@@ -55,7 +55,7 @@ export function skippedObjectsOn(draft: Draft, print: Print): string[] {
   return objectsOn(print).filter((name) => isUnidentified || names.includes(name));
 }
 
-/** A finished print fails only once all its objects are bad. */
+/** Rejects objects of a finished print. The print counts as failed only once all its objects are bad. */
 export function withBadObjects(print: Print, objects: readonly string[], reason: string): Print {
   const rejects = [...print.rejects, ...objects.map((object) => ({ parts: 1, reason, object }))];
   return { ...print, rejects, outcome: finishedOutcome({ parts: print.parts, rejects }) };

@@ -16,7 +16,10 @@ export const MAX_RECORDS = 1_000;
 const Range = z.tuple([z.number().nullable(), z.number().nullable()]);
 const Choices = ExtraField.shape.choices.unwrap();
 
-/** An export has no definitions, so a field gets the widest type that fits its value: `3` makes a float. */
+/**
+ * Guesses an extra field's definition, which an export lacks. The field gets the widest type that fits its
+ * value: `3` makes it a float.
+ */
 function fieldFor(entity: FieldEntity, { key, value: json }: Values[number]): ExtraField {
   const value = parseValue(json);
   const field = {

@@ -1,4 +1,4 @@
-/** What a filament's next spool is expected to be like. */
+/** The expected size of a filament's next spool. */
 import type { Filament, Spool } from '../model.ts';
 
 export const USUAL_SPOOL_MG = 1_000_000;
@@ -7,8 +7,9 @@ export const latestSpool = (spools: readonly Spool[]): Spool | undefined =>
   spools.toSorted((a, b) => b.createdAt - a.createdAt)[0];
 
 /**
- * The filament on a full spool. A shop whose latest spool held 2.5 kg buys that size again.
- * @param spools the filament's, including retired ones
+ * The weight of filament on a new spool. A shop whose latest spool held 2.5 kg is expected to buy that size
+ * again.
+ * @param spools the filament's spools, including retired ones
  */
 export const usualSpoolMg = (spools: readonly Spool[], filament: Filament | undefined): number =>
   latestSpool(spools)?.totalMg ?? filament?.netMg ?? USUAL_SPOOL_MG;

@@ -1,6 +1,7 @@
 /**
- * Keeps a personalised part live exactly while a live order or job names it, and archives a file that only archived parts
- * have. If a tag from last year comes back to be replaced, its order is live again, and so are its part and its file.
+ * Archives a personalised part when no live order or job names it, and a file when only archived parts have
+ * it. It also works in reverse: if last year's name tag is sent back for replacement, its order is live
+ * again, and so are its part and its file.
  */
 import type { Change } from '../model.ts';
 import { fileIdsIn } from '../parts/schema.ts';
@@ -9,7 +10,9 @@ import type { Id } from '../text.ts';
 import type { Draft } from './draft.ts';
 import { byFile, byItem, byPart } from './keys.ts';
 
-/** Call it last, once old jobs and orders have been archived. It looks only at what the draft has changed. */
+/**
+ * Call this last, after old jobs and orders have been archived. It looks only at what the draft has changed.
+ */
 export function* archiveParts(draft: Draft): Steps {
   const changes = draft.changes();
   const files = new Set(changes.flatMap(({ table, id }) => (isFileTable(table) ? id : [])));
@@ -50,7 +53,8 @@ function partsNamedBy(draft: Draft, { table, id, entity }: Change): Id[] {
 function placePart(draft: Draft, id: Id): void {
   const isNamed = draft.find('orders', byItem(id)).length > 0 || draft.find('jobs', byPart(id)).length > 0;
   draft.setArchived('parts', id, !isNamed);
-  // A slicing holds only claims and failures, so a part that comes back is simply tried again.
+  // A slicing record holds only claims and failures, so it can go. A part that becomes live again is simply
+  // sliced again.
   if (!isNamed && draft.get('slicings', id)) draft.remove('slicings', id);
 }
 

@@ -1,4 +1,7 @@
-/** Finds the parameters with which a template can draw one colour at a time. Their names and values differ in each. */
+/**
+ * Finds the parameters that make a template draw one colour at a time, here called selectors. Their names and
+ * values differ from template to template.
+ */
 import { distinct } from '../../lib/arrays.ts';
 import { memoize } from '../memoize.ts';
 import type { TemplateColours } from '../parts/template-schema.ts';
@@ -6,7 +9,10 @@ import { literalIn, parametersOf } from './parameters.ts';
 
 type Value = TemplateColours['values'][number];
 
-/** `values` begins with the likeliest for the main colour and for the second. */
+/**
+ * `values` is sorted so that the likeliest value for the main colour comes first, and the likeliest for the
+ * second colour next.
+ */
 export type Selector = Readonly<{ parameter: string; values: readonly Value[] }>;
 
 const COMPARISON = /(\w+)\s*[=!]=\s*("[^"\\\n]*"|\d+\b)/g;

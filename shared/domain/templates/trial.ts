@@ -1,4 +1,7 @@
-/** A template is tried with a short and a long text before any order, and again whenever it or its use changes. */
+/**
+ * A template is tried with a short and a long text before any order, and again whenever the template or the
+ * options that fill it change.
+ */
 import { distinctBy } from '../../lib/arrays.ts';
 import type { Product } from '../catalogue/schema.ts';
 import type { Part } from '../parts/schema.ts';
@@ -32,7 +35,8 @@ export function trialsOf(template: Part, products: Iterable<Product>): Trial[] {
   });
   const guessed = bound.length === 0 ? likelyText(source) : undefined;
   const filled = guessed ? [{ ...guessed, option: guessed.name }] : bound;
-  // Until a product says which texts are the buyer's, the others may show their samples.
+  // The other text parameters keep the template's sample text: all of them until a product says which are the
+  // buyer's, and then only those that an option fills.
   const atDefault = parameters.filter(
     ({ name }) =>
       !filled.some((text) => text.name === name) &&
@@ -53,12 +57,12 @@ export function trialsOf(template: Part, products: Iterable<Product>): Trial[] {
 }
 
 /**
- * A warning without its quoted texts and its numbers, except the line number. The same warning has other values for
- * each text.
+ * A warning without its quoted texts and its numbers, except the line number, so that the same warning can be
+ * recognised for another text.
  */
 const gistOf = (warning: string) => warning.replace(/"[^"]*"|(?<!line \d*)-?\d[\d.e+-]*/g, '');
 
-/** Whether the admin has been shown this warning beside a sample that came out right. */
+/** Whether a sample that came out right gave the same warning, so that the admin has seen it already. */
 export const isHarmless = ({ samples }: Part, warning: string): boolean =>
   samples.some(
     ({ doubts, warnings }) =>
