@@ -50,7 +50,10 @@ export const ENTITY_TABLES = Object.keys(ENTITIES) as readonly EntityTable[];
 /** The next number for the generated ids of one table. */
 const counterFields = { id: managed(z.string()), next: managed(Count) };
 
-/** Tables that are replicated but never reach a client: `authorize` hides them, and the activity log skips them. */
+/**
+ * Tables that are replicated but never sent to a client: `authorize` hides them, and the activity log skips
+ * them.
+ */
 const PRIVATE = {
   credentials: { fields: credentialFields },
   secrets: { fields: secretFields },
@@ -62,14 +65,17 @@ const PRIVATE = {
   ledgers: { fields: ledgerFields },
 };
 
-/** Tables that a client can ask about, but does not receive. See `ARCHIVE_TABLES` and `AttachedFile`. */
+/**
+ * Tables that a client can query, but does not receive in its subscription. See `ARCHIVE_TABLES` and
+ * `AttachedFile`.
+ */
 const ARCHIVED = {
   archivedParts: { fields: partFields },
   archivedFiles: { fields: fileFields },
   attachedFiles: { fields: attachedFileFields },
 };
 
-/** Adds the tables whose changes the activity log does not list. */
+/** Every table: the entities, and the tables whose changes the activity log does not list. */
 const ALL_TABLES = {
   ...ENTITIES,
   settings: { fields: settingsFields },
@@ -105,7 +111,7 @@ export const PUBLIC_TABLES: readonly PublicTable[] = TABLES.filter(isPublicTable
 export const isEntityTable = (table: TableName): table is EntityTable => Object.hasOwn(ENTITIES, table);
 
 export const fieldsOf = (table: TableName): FieldMap => ALL_TABLES[table].fields;
-/** The fields of a record as the activity log and exports have it. */
+/** A record's fields as they appear in the activity log and in exports. */
 export const viewFieldsOf = (table: TableName): FieldMap =>
   table === 'jobs' ? jobViewFields : fieldsOf(table);
 export const idPrefixOf = (table: NumberedTable): string => ALL_TABLES[table].idPrefix;

@@ -49,7 +49,7 @@ export function managed<S extends z.ZodType>(schema: S, options: Options & Manag
 /** The record that the fields describe. */
 export type RecordOf<F extends FieldMap> = { readonly [K in keyof F]: Readonly<z.output<F[K]['schema']>> };
 
-/** The input fields of such a record. */
+/** The input fields of that record, with their values. */
 export type InputsOf<F extends FieldMap> = { [K in InputName<F>]: z.output<F[K]['schema']> };
 
 export type InputName<F> = { [K in keyof F]: F[K] extends InputField ? K : never }[keyof F];
@@ -149,7 +149,10 @@ export function storedSchema(field: Field): z.ZodType {
   return description === undefined ? schema : schema.meta({ description });
 }
 
-/** Keeps only the type: loading a record must not transform it, or fail because an input limit was tightened. */
+/**
+ * The field's schema with only its type, since loading a record must not transform it, or fail because an
+ * input limit was tightened.
+ */
 function withoutInputRules(field: Field): z.ZodType {
   const { scalar, isList, isNullable } = valueType(field.schema);
   let schema = scalar;

@@ -20,9 +20,15 @@ export type CommandOptions = Readonly<{
    * every `.create` does. `idField`: the field that receives the path's ID, if not `id`.
    */
   route?: Readonly<{ creates?: true; idField?: string }>;
-  /** Read-only fields that this command exists to change. A REST client that tries to edit one is pointed to it. */
+  /**
+   * The read-only fields that this command changes. A REST client that tries to edit one is told to use this
+   * command.
+   */
   sets?: readonly FieldPath[];
-  /** False if the command scans all jobs or reads the archive, so that a thousand would stall the state machine. */
+  /**
+   * False if the command scans all jobs or reads the archive, since a batch of a thousand would stall the
+   * state machine.
+   */
   batchable?: false;
 }>;
 
@@ -35,7 +41,10 @@ export type CommandDefinition<S extends z.ZodObject = z.ZodObject> = CommandOpti
 
 type Handler<S extends z.ZodObject, R> = (draft: Draft, body: z.output<S>, meta: Meta) => R;
 
-/** The type keeps the exact permission, so that the compiler knows which commands a submitter can send. */
+/**
+ * Defines a command. The return type keeps the exact permission, so that the compiler knows which commands a
+ * submitter can send.
+ */
 export function command<S extends z.ZodObject, P extends Permission | null>(
   options: CommandOptions & Readonly<{ permission: P }>,
   schema: S,

@@ -7,7 +7,10 @@
 /** `lightness` runs from 0 to 1; `chroma` is the length of (`a`, `b`). */
 export type Oklab = Readonly<{ lightness: number; a: number; b: number; chroma: number }>;
 
-/** The `degree`th root of a number from 0 to 1, by Newton's method, which descends until it has converged. */
+/**
+ * The `degree`th root of a number from 0 to 1, by Newton's method. The estimates fall from 1, and the loop
+ * ends when they stop falling.
+ */
 function root(value: number, degree: 3 | 5): number {
   if (value === 0) return 0;
   for (let x = 1; ;) {
@@ -26,14 +29,17 @@ function linear(digits: string): number {
   return x * x * root(x * x, 5);
 }
 
-/** Plain Oklab exaggerates the differences between blacks: https://bottosson.github.io/posts/colorpicker/. */
+/**
+ * Corrects the lightness of dark colours, since plain Oklab exaggerates the differences between blacks. See
+ * https://bottosson.github.io/posts/colorpicker/.
+ */
 function correctLightness(lightness: number): number {
   const scaled = (1.206 / 1.03) * lightness;
   const shifted = scaled - 0.206;
   return (shifted + Math.sqrt(shifted * shifted + 0.12 * scaled)) / 2;
 }
 
-/** @param hex `#rrggbb` */
+/** Converts `#rrggbb` to Oklab. */
 export function toOklab(hex: string): Oklab {
   const red = linear(hex.slice(1, 3));
   const green = linear(hex.slice(3, 5));
@@ -50,8 +56,8 @@ export function toOklab(hex: string): Oklab {
 const square = (x: number) => x * x;
 
 /**
- * 0 for equal colours and 67 between black and white. Weighted like CIE94: hue counts most, and differences
- * count less between vivid colours than between greys.
+ * The perceived difference: 0 for equal colours, and 67 between black and white. It is weighted like CIE94:
+ * hue counts most, and differences count less between vivid colours than between greys.
  */
 export function difference(x: Oklab, y: Oklab): number {
   const chroma = (x.chroma + y.chroma) / 2;

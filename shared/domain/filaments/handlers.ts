@@ -34,7 +34,10 @@ function create(draft: Draft, id: Id, product: Product, at: number): Filament {
   return filament;
 }
 
-/** Returns the filament that matches a description, completed from that description, or else a new one. */
+/**
+ * Returns the filament that matches a description, with any missing details filled in from that description.
+ * Creates one if none matches.
+ */
 export function findOrCreate(draft: Draft, product: Product, at: number): Filament {
   const existing = findProduct(filamentsNamed(draft, product), product);
   if (existing === undefined) return create(draft, draft.newId('filaments'), product, at);

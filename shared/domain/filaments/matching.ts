@@ -38,7 +38,7 @@ export const materialWords = (name: string): string[] =>
     .replace(/PET G\b/g, 'PETG')
     .replace(/LIGHT WEIGHT|\bL W\b/, 'LW')
     .replace(/\b(METAL|STEEL|BRONZE|COPPER|BRASS)L? FILL(?:ED)?\b/, '$1FILL')
-    // Bambu Lab's earlier names.
+    // These are Bambu Lab's earlier names for its support materials.
     .replace(/\bSUPPORT W\b/, 'SUPPORT FOR PLA')
     .replace(/\bSUPPORT G\b/, 'SUPPORT FOR PA')
     .split(' ')
@@ -46,7 +46,10 @@ export const materialWords = (name: string): string[] =>
       isMaterialWord(word) ? word : splitCompound(word, (a, b) => isMaterialWord(a) && isMaterialWord(b)),
     );
 
-/** Slicers file a support material under one polymer, even if it serves two. Soluble ones are just that polymer. */
+/**
+ * The family of a support material. Slicers file one under a single polymer even if it serves two, so support
+ * for PLA and PETG is `PLA-SUPPORT`. A soluble one is just its own polymer, such as `PVA`.
+ */
 function supportFamily(polymers: readonly string[]): string {
   const soluble = ['PVA', 'BVOH', 'HIPS'].find((polymer) => polymers.includes(polymer));
   return soluble ?? `${['PLA', 'PA'].find((polymer) => polymers.includes(polymer)) ?? polymers[0]}-SUPPORT`;
@@ -55,7 +58,7 @@ function supportFamily(polymers: readonly string[]): string {
 /**
  * Returns the name shared by materials that can replace each other: the polymers, then any fillers. Brands,
  * grades and finishes are dropped, so `Silk PLA+` is `PLA` and `Carbon Fiber PLA` is `PLA-CF`. An unknown
- * material is its own family, ignoring case and punctuation. A family is its own family.
+ * material is its own family, ignoring case and punctuation. Applying this to its own result changes nothing.
  */
 export const materialFamily = memoize((name): string => {
   const words = materialWords(name);
@@ -66,7 +69,8 @@ export const materialFamily = memoize((name): string => {
   const variants = distinct(fillers.flatMap((word) => VARIANTS.get(word) ?? [])).sort();
   const named = words.flatMap((word) => POLYMERS.get(word) ?? []);
   const implied = [...variants, ...words].flatMap((word) => IMPLIED_POLYMERS.get(word) ?? []).slice(0, 1);
-  // Descending, which gives the usual PC-ABS. PLA/PHA is sold and sliced as PLA.
+  // The polymers are in reverse alphabetical order, which gives the usual PC-ABS. PLA/PHA is sold and sliced
+  // as PLA.
   const polymers = distinct(named.length > 0 ? named : implied)
     .filter((polymer) => !(polymer === 'PHA' && named.includes('PLA')))
     .sort()
@@ -86,7 +90,10 @@ export const isColourless = (rgba: string): boolean => /^#?(000000|ffffff)00$/i.
 const isColourWord = (word: string) => BASIC_COLOURS.has(word) || SHADES.has(word);
 const UMLAUTS: Readonly<Record<string, string>> = { ä: 'ae', ö: 'oe', ü: 'ue', ß: 'ss' };
 
-/** Short endings turn up in unrelated words ("carrot", "coloured"), so they need a known start. */
+/**
+ * Whether a word ends in a colour, as "hellblau" does. Short colours also end unrelated words ("carrot",
+ * "coloured"), so they count only after a known word.
+ */
 const isCompoundColour = (head: string, tail: string) =>
   BASIC_COLOURS.has(tail) &&
   (tail.length > 3 || isColourWord(head) || /^(signal|feuer|verkehrs)$/.test(head));
@@ -97,7 +104,7 @@ function colourWords(name: string): string[] {
     .map((word) => BASIC_COLOURS.get(word) ?? SHADES.get(word) ?? (word === 'matt' ? 'matte' : word));
 }
 
-/** "Navy Blue" is equivalent to "Navy". */
+/** Names in which one word adds nothing: "Navy Blue" is the same as "Navy". */
 const REDUNDANT =
   /\b(?:(navy|sky|teal) blue|(olive|lime|mint) green|(anthracite|charcoal) grey|(burgundy|maroon|wine) red|(cream) white|red (wine)|blue (teal))\b/;
 
@@ -133,12 +140,15 @@ const parseHex = memoize((hex) => {
   const value = toOklab(hex);
   const closest = palette.reduce((a, b) => (distanceTo(b, value) < distanceTo(a, value) ? b : a));
   const product = products.get(lowerCase(hex));
-  // A hex value that a maker publishes goes by that maker's name for it.
+  // If a maker publishes this hex value under a name of another hue, the maker's name is used.
   const nearest = product && hueOf(product.name) !== hueOf(closest.name) ? product : closest;
   return { value, nearest, product };
 });
 
-/** Blau-Rot is a list of colours, whereas Blue-Green and Navy-Blue are one each. */
+/**
+ * Whether a hyphen separates several colours. Blau-Rot is two colours, whereas Blue-Green and Navy-Blue are
+ * one each.
+ */
 export function isHyphenatedList(name: string): boolean {
   const words = name.split('-').map((segment) => colourWords(segment).join(' '));
   const isDistinctColour = (word: string) =>
@@ -196,8 +206,9 @@ const TOLERANCE = 10;
 const UNKNOWN_DISTANCE = 200;
 
 /**
- * Whether a hex value can be called by a colour's name. It can if that is its nearest name or its maker's, or if the
- * colour is close and either has the same hue or fits at least as well as the nearest.
+ * Whether a colour's name describes a hex value. It does if it is the value's nearest name, or the name that
+ * a maker gives it. It also does if the colour is close, and either has the same hue or fits at least as well
+ * as the nearest name.
  */
 function describes(named: NamedColour | undefined, hex: string): boolean {
   const { value, nearest, product } = parseHex(hex);
@@ -217,25 +228,27 @@ const mayBeCalled = (hex: string, named: NamedColour): boolean =>
  */
 const isPreset = (hex: string) => /^#(00|80|ff){3}$/.test(hex) || SCREEN_COLOURS.includes(hex);
 
-/** Compares a `#rrggbb` in lower case with a filament's name and value. */
+/** Whether a filament with this name and hex value matches `wanted`, a `#rrggbb` in lower case. */
 function matchesHex(wanted: string, name: string, hex: string | null): boolean {
   const { key, plainKey, named, isTwoTone } = parseName(name);
   const { value, nearest } = parseHex(wanted);
-  // Makers give clear filament the value of white.
+  // Makers give clear filament the hex value of white, but it does not match a request for white.
   if (plainKey === 'clear' && nearest.name === 'White') return false;
   if (hex === null) return !isTwoTone && describes(named, wanted);
   const distance = difference(value, parseHex(hex).value);
   const isBlackOrWhite = nearest.name === 'Black' || nearest.name === 'White';
-  // Red is as close to some oranges and browns as two makers' reds are to each other.
+  // The name is checked too, because red is as close to some oranges and browns as two makers' reds are to
+  // each other.
   const called = named ?? parseHex(hex).nearest;
-  // Any tint shows against white or beige.
+  // The tolerance is tighter for white and beige, where any tint shows.
   const isTint = [called, nearest].some((colour) => colour.name === 'White' || colour.name === 'Beige');
   if (!mayBeCalled(wanted, called) && distance > TOLERANCE / (isTint ? 5 : 2)) return false;
   if (named === nearest)
     return (
       distance <= (nearest.name === 'Black' || (isPreset(wanted) && key === plainKey) ? 2 : 1) * TOLERANCE
     );
-  // Navy is as close to black, and beige to white, as two makers' blacks are to each other.
+  // The tolerance is tighter for a filament with another name: navy is as close to black, and beige to white,
+  // as two makers' blacks are to each other.
   const isOtherColour = isBlackOrWhite && named !== undefined && !/^#(000000|ffffff)$/.test(hex);
   return distance <= (isOtherColour ? TOLERANCE / 5 : TOLERANCE);
 }
@@ -267,18 +280,25 @@ export function colourMatches(wanted: string, filament: Coloured): boolean {
 /** The finishes that no hex value can express. */
 const FINISHES = /\b(clear|natural|silver|gold|bronze|copper)\b/;
 
-/** Returns the colour to ask for to get more of this one from any maker: `Black` for Jet Black, or else its value. */
+/**
+ * Returns the colour to ask for to get more of this one from any maker: `Black` for Jet Black, and for most
+ * other colours the hex value.
+ */
 export function sharedColour({ colour, hex }: Coloured): string {
   const { key, plainKey } = parseName(colour);
   const plain = byKey.get(plainKey);
-  // Makers' values for black and white differ more than their filaments do.
+  // Black and white are asked for by name, since makers' hex values for them differ more than their filaments
+  // do.
   const isNeutral = plain?.name === 'Black' || plain?.name === 'White';
   if (hex !== null && !FINISHES.test(plainKey) && !(isNeutral && matchesHex(plain.hex, colour, hex)))
     return hex;
   return key === plainKey ? colour : (plain?.name ?? colour);
 }
 
-/** Ranks filaments for `wanted`: 0 for the same name or value, then other matches, then the rest. Finite. */
+/**
+ * Ranks filaments for `wanted`, lowest first: 0 for the same name or hex value, then other matches, then the
+ * rest. The result is always finite.
+ */
 export function colourDistance(wanted: string, filament: Coloured): number {
   if (sameName(wanted, filament.colour) || lowerCase(wanted) === filament.hex) return 0;
   const from = colourHex(wanted);

@@ -20,7 +20,10 @@ type Patterns = readonly (readonly [variant: string, pattern: RegExp])[];
 const patterns = (table: Record<string, string>): Patterns =>
   Object.entries(table).map(([variant, source]) => [variant, phrase(source)]);
 
-/** Phrases that state a variant wherever they stand. Names also hold colours, so Steel or Flame alone never does. */
+/**
+ * Phrases that state a variant wherever they appear. Steel or Flame alone is not enough, since a name also
+ * includes the colour.
+ */
 const CERTAIN = patterns({
   CF: `[RL]?CF|CFJET|CARBON ?${FILLED}|CARBONX|NYLONX|FILACARBON|KOHLEFASER|(?:RIGID|ADURA) X`,
   GF: `GF|NYLONG|GLASS? ?${FILLED}|FIB(?:ER|RE) ?GLASS`,
@@ -50,7 +53,10 @@ const LIKELY = patterns({
 /** Words that state a variant only in a profile's name. As the whole name of a spool, they are usually its colour. */
 const IN_PROFILES = patterns({ CF: `CARBON(?! (?:ROD )?${COLOUR})`, WOOD: `WOOD(?! ${COLOUR})` });
 
-/** Printers, nozzles and denials, whose words say nothing about the filament. */
+/**
+ * Phrases that say nothing about the filament: printers such as "X1 Carbon", nozzles, and denials such as "no
+ * carbon fibre".
+ */
 const IRRELEVANT = phrase(
   '(?:X 1|CENTAURI(?: 2)?) CARBON|CARBON (?:X 1|STEEL)|X CF PRO|(?:NO|NON|NOT|WITHOUT|OHNE|KEINE?)(?: FOR)? [^ ]+(?: FIB[^ ]+)?',
   'g',
@@ -63,7 +69,7 @@ const SUPPORT = phrase(
     `^SUPPORT (?:${POLYMER}|${COLOUR})|${POLYMER} SUPPORT(?=$| ${COLOUR})`,
 );
 
-/** Materials that slicers file under a related type, having none of their own for them. */
+/** For each slicer type, the materials that slicers file under it because they have no type of their own. */
 const FILED_UNDER = new Map(
   Object.entries({
     ABS: ['ASA', 'PC ABS'],
@@ -135,7 +141,8 @@ const refinedTypes = memoize((type) =>
 
 function refineByProfile(type: string, profileId: string, name: string): string {
   if (type.trim() === '') return type;
-  // The printer follows the @. Bambu Studio appends the name of the project that a profile came from.
+  // In a profile's name, the part after the @ is the printer. Bambu Studio also appends the name of the
+  // project that the profile came from.
   const [product = '', ...rest] = name.replace(/\([^@]*\.3mf\)/gi, '').split('@');
   const phrases = phrasesOf(product);
   const variants = [
@@ -145,7 +152,10 @@ function refineByProfile(type: string, profileId: string, name: string): string 
   return refine(withProfileId(type, profileId), phrases, variants);
 }
 
-/** Other makers' profiles reuse Bambu Lab's ids, so an id counts only for its own polymer. */
+/**
+ * Refines a type by its Bambu Lab profile id. Other makers' profiles reuse those ids, so an id counts only if
+ * its polymer matches the type.
+ */
 function withProfileId(type: string, profileId: string): string {
   const family = materialFamily(type);
   const known = PROFILE_IDS.get(profileId);
@@ -177,8 +187,9 @@ const fullMaterials = memoize((material) =>
 type Named = Pick<Filament, 'material' | 'colour'>;
 
 /**
- * The material of a product in stock, with what only its colour states. That field holds the whole name of a product
- * from Spoolman or a spreadsheet: `PLA` in `Support for PLA White` is `PLA-SUPPORT`.
+ * A filament's material, including what only its `colour` field states. After an import from Spoolman or a
+ * spreadsheet, that field may hold the product's whole name: `PLA` with the colour `Support for PLA White` is
+ * `PLA-SUPPORT`.
  */
 export const fullMaterial = ({ material, colour }: Named): string =>
   material === NO_MATERIAL ? material : fullMaterials(material)(colour);
@@ -198,7 +209,10 @@ const CLOSE_POLYMERS = [
 const isClose = (a: string, b: string) =>
   a === b || CLOSE_POLYMERS.some((group) => group.includes(a) && group.includes(b));
 
-/** `similar` is a variant, a blend or a close polymer, or a material whose polymer is unknown. */
+/**
+ * Compares two materials. `similar` means a variant, a blend or a close polymer, or a material whose polymer
+ * is unknown.
+ */
 export function compareMaterials(wants: string, has: string): 'same' | 'similar' | 'other' {
   const wanted = materialFamily(wants);
   const actual = materialFamily(has);

@@ -19,7 +19,7 @@ export function activeFilamentsNamed({ filaments, index }: State, product: Produ
     .filter(({ retired }) => !retired);
 }
 
-/** Finds the filament with the same name and traits. A shop never has two active ones. */
+/** Finds the filament with the same name and traits. A shop never has two such filaments that are active. */
 export function findIdentical(
   sameName: readonly Filament[],
   product: ProductDescription,
@@ -43,8 +43,8 @@ export function findProduct(
 }
 
 /**
- * The traits that the description has and the filament lacks. They are saved when the filament is reused, or a filament
- * without a hex value would take both black and white spools.
+ * The traits that the description has and the filament lacks. They are saved when the filament is reused.
+ * Otherwise a filament without a hex value would match both black and white spools.
  */
 export function missingTraits(filament: Filament, product: ProductDescription): Partial<Filament> {
   const missing = TRAITS.filter((trait) => traitOf(filament, trait) === '' && traitOf(product, trait) !== '');

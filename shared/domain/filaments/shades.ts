@@ -4,12 +4,12 @@ import { colourDistance, colourMatches, colourName, isHex, materialFamily } from
 import { familyOf } from './materials.ts';
 import type { Filament } from './schema.ts';
 
-/** `Blue` for a value that is shown as Dark Blue. */
+/** A colour's hue: `Blue` for a hex value that is shown as Dark Blue. */
 const hueOf = (hex: string): string => colourName(hex).split(' ').at(-1) ?? '';
 
 /**
- * The nearest filament in stock with the hue of a `#rrggbb`, such as Army Blue for `#0000ff`. Undefined if the shop keeps
- * that very colour, even if it has run out.
+ * The nearest filament in stock with the hue of a `#rrggbb`, such as Army Blue for `#0000ff`. Undefined if
+ * the shop has a filament that matches the colour itself, even one that has run out.
  */
 export function otherShade(
   filaments: Iterable<Filament>,

@@ -9,8 +9,8 @@ import { type Vendor, vendorFields } from '../spoolman/schema.ts';
 const FIRST_SPARE_ID = 100_001;
 
 /**
- * Both `S-0042` and `S-SM-42`, which was imported from Spoolman, become 42 unless the other came first. Every other
- * record gets a spare id.
+ * Returns a new record's Spoolman id. `S-0042` gets 42, and so does `S-SM-42`, which was imported from
+ * Spoolman, unless the other one exists already. Every other record gets a spare id.
  */
 export function newSpoolmanId(draft: Draft, table: 'spools' | 'filaments', id: Id): number {
   const prefix = table === 'spools' ? 'S' : 'F';
@@ -20,19 +20,25 @@ export function newSpoolmanId(draft: Draft, table: 'spools' | 'filaments', id: I
   return isFree ? Number(digits) : takeNumber(draft, `spoolman.${table}`, FIRST_SPARE_ID);
 }
 
-/** The key of a vendor that is stored under its number. Names are trimmed, so no name looks like this. */
+/**
+ * The key of a vendor that is stored under its number. It starts with a space, so it cannot equal a name,
+ * since names are trimmed.
+ */
 const numberKey = (spoolmanId: number) => ` ${spoolmanId}`;
 
 /**
- * The key under which to store a vendor that is not in the table. The first one with a name is stored under it, so
- * that a maker finds its vendor without a search.
+ * The key under which to store a new vendor. The first vendor with a name is stored under that name, so that
+ * a filament's `maker` finds it without a search.
  */
 export function vendorKey(draft: Draft, { name, spoolmanId }: Pick<Vendor, 'name' | 'spoolmanId'>): Id {
   const key = lowerCase(name);
   return key === '' || draft.get('vendors', key) !== undefined ? numberKey(spoolmanId) : key;
 }
 
-/** @param find looks up a key of the `vendors` table */
+/**
+ * A filament's vendor.
+ * @param find looks up a key of the `vendors` table
+ */
 export function vendorOf(
   { maker, spoolman }: Filament,
   find: (key: Id) => Vendor | undefined,

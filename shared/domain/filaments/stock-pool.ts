@@ -9,7 +9,10 @@ import type { Id } from '../text.ts';
 /** The filaments that a demand accepts. Demands are compared by reference. */
 export type Demand = readonly Id[];
 
-/** A step on an augmenting path: `demand` takes from `filament`, and gives up as much of the previous step's. */
+/**
+ * A step on an augmenting path: `demand` takes from `filament`, and gives up the same amount of the previous
+ * step's filament.
+ */
 type Step = Readonly<{ filament: Id; demand: Demand; previous: Step | null }>;
 
 export class StockPool {

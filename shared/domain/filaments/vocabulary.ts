@@ -1,4 +1,7 @@
-/** The words that `matching.ts` and `materials.ts` understand. `apply` depends on them, so a change raises `FORMAT`. */
+/**
+ * The words that `matching.ts` and `materials.ts` understand. `apply` depends on them, so changing them needs
+ * a new data format (`FORMAT`).
+ */
 
 /** Maps each key, and each of its space-separated other spellings, to the key. */
 const spellings = (table: Record<string, string>): ReadonlyMap<string, string> =>
@@ -53,7 +56,7 @@ export const VARIANTS = spellings({
   GF: 'GLASS GLASSFIBER GLASSFIBRE FIBERGLASS FIBREGLASS GLASFASER',
   AF: 'ARAMID KEVLAR',
   WOOD: 'WOODFILL HOLZ BAMBOO CORK',
-  // Not METAL: in Bambu Lab's, QIDI's and Snapmaker's "PLA Metal", that is only a look.
+  // METAL is not listed, because the "PLA Metal" of Bambu Lab, QIDI and Snapmaker only looks like metal.
   METALFILL: 'MAGNETITE BRASSFILL STEEL IRON TUNGSTEN MAGNETIC BRONZEFILL COPPERFILL STEELFILL',
   STONE: 'STONEFILL CERAMIC',
   GLOW: 'GITD LUMINOUS',
@@ -66,8 +69,8 @@ export const VARIANTS = spellings({
 });
 
 /**
- * What Bambu Studio's `filament_id` (a tray's `tray_info_idx`) stands for, where the type that comes with it can
- * leave something out.
+ * The materials that Bambu Studio's `filament_id` values (a tray's `tray_info_idx`) stand for. Only ids whose
+ * reported type may omit a filler or a purpose are listed.
  */
 export const PROFILE_IDS = spellings({
   'PLA-CF': 'GFA50 GFL98',
@@ -143,14 +146,20 @@ export const SHADES = spellings({
   pale: '',
 });
 
-/** The pairs of basic colours, in alphabetical order, that name a shade between them. So does any with grey. */
+/**
+ * The pairs of basic colours that name one shade between them, such as blue-green. Each pair is in
+ * alphabetical order. Any pair with grey is a blend too.
+ */
 export const BLENDS: ReadonlySet<string> = new Set(
   'blue green,blue purple,brown gold,brown orange,brown red,brown yellow,gold pink,gold yellow,green yellow,orange red,orange yellow,pink red,purple red'.split(
     ',',
   ),
 );
 
-/** Typical values of the names that describe a hex value. The first one is the swatch. */
+/**
+ * The names that describe a hex value, each with its typical values. The first value is the one shown as a
+ * swatch.
+ */
 export const PALETTE = {
   Black: '#1a1a1a #000000 #2b2b2b',
   White: '#ffffff #f2f0eb #f5f1e6 #e6e6e6',
@@ -200,7 +209,10 @@ export const OTHER_COLOURS: Readonly<Record<string, string>> = {
   Lavender: '#b9a5e2 #e6e6fa',
 };
 
-/** The other colours that are shades of one in the palette. The rest are colours in their own right. */
+/**
+ * The hue of each of `OTHER_COLOURS` that is a shade of a palette colour. The rest are hues in their own
+ * right.
+ */
 export const HUES: Readonly<Record<string, string>> = {
   Anthracite: 'Grey',
   Charcoal: 'Black',
@@ -216,8 +228,9 @@ export const HUES: Readonly<Record<string, string>> = {
 };
 
 /**
- * Values that Bambu Lab and Prusament publish for these names, although they are far from the typical ones. Slicers and
- * trays repeat them exactly. From SpoolmanDB, with the values of `OTHER_COLOURS` that no other colour goes by.
+ * Hex values that Bambu Lab and Prusament publish for these names, although they are far from the typical
+ * ones. Slicers and trays repeat them exactly. They come from SpoolmanDB, plus those values of
+ * `OTHER_COLOURS` that belong to no other colour.
  */
 export const PRODUCT_COLOURS = {
   Beige: '#f7e6de',

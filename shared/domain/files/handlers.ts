@@ -55,7 +55,10 @@ export const NewFile = z.object({
   holder: Holder,
 });
 
-/** Registers contents that `holder` has on disk. A known file only gains the holder and the sender. */
+/**
+ * Registers a file that the workstation `holder` has on disk. If the file is known already, only the holder
+ * and the sender are added.
+ */
 export const addFile = command(
   { permission: 'files.upload' },
   NewFile.extend({ isFromFolder: z.literal(true).optional() }),
@@ -101,7 +104,10 @@ export const evictFile = command(
   },
 );
 
-/** Ignores a file that has been deleted. The same contents may be both a library file and an attachment. */
+/**
+ * Records whether a workstation holds a file, in both tables, since the same contents may be a library file
+ * and an attachment. A deleted file is ignored.
+ */
 function setHolder(draft: Draft, id: Id, holder: string, holds: boolean): void {
   for (const table of ['files', 'attachedFiles'] as const) {
     const file = draft.get(table, id);

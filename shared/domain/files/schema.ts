@@ -34,7 +34,10 @@ export const PlateFilament = z.strictObject({
   volumeMm3: z.number().positive().optional(),
   /** An estimate of what the printer flushes by itself. The weight and length include it, unlike the slicer's totals. */
   flushMg: PositiveMg.optional(),
-  /** Which of a model's bodies it prints, from 0, if PrintRaft has sliced one in several colours. */
+  /**
+   * If PrintRaft has sliced a model in several colours: which of the model's bodies this filament prints,
+   * from 0.
+   */
   position: Count.optional(),
   /** Bambu Lab's id of the filament profile (`tray_info_idx`), such as `GFA00`. */
   profileId: requiredLine(40).optional(),
@@ -55,16 +58,18 @@ const Volume = z.strictObject({ widthMm: Extent, depthMm: Extent, heightMm: Exte
 const Span = z.tuple([z.number(), z.number()]).readonly();
 export const MAX_OBJECTS = 400;
 
-/** Something that stands apart on a plate: its lowest and highest X and Y, and its top, in mm. */
+/** A separate object on a plate: its lowest and highest X and Y, and its height, in mm. */
 const PlateObject = z.strictObject({ x: Span, y: Span, heightMm: z.number() });
 export type PlateObject = z.output<typeof PlateObject>;
 
-/** An object as its slicer has labelled it. All but its name may wait for the scan. */
+/**
+ * An object as its slicer has labelled it. Every field but `name` may be absent until the plate is scanned.
+ */
 export const LabelledObject = z.strictObject({
   name: requiredLine(80),
-  /** What a printer skips it by, in upper case. */
+  /** The label by which a printer can skip the object, in upper case. */
   label: requiredLine(200).optional(),
-  /** The filament in it. */
+  /** The length of filament in the object. */
   lengthMm: z.number().nonnegative().optional(),
   x: Span.optional(),
   y: Span.optional(),
@@ -82,11 +87,14 @@ export const PlateScan = z.strictObject({
     .array(z.tuple([z.number(), z.number()]))
     .length(2)
     .optional(),
-  /** Without skirts, brims and supports. Empty if the moves do not tell, and absent in an earlier release's scan. */
+  /**
+   * The objects, without skirts, brims and supports. Empty if the moves do not show them, and absent in an
+   * earlier release's scan.
+   */
   objects: z.array(PlateObject).max(MAX_OBJECTS).optional(),
   /**
-   * Equal for two exports of one plate: a hash of its commands, materials and colours, without comments or pictures.
-   * Absent if the moves could not be read, and then the plate equals no other.
+   * A hash of the plate's commands, materials and colours, without comments or pictures, so it is equal for
+   * two exports of the same plate. Absent if the moves could not be read, and the plate then equals no other.
    */
   digest: Sha256.optional(),
   /** Present if the program pauses at every change of filament: its tools, in the order of first use. */
@@ -103,11 +111,14 @@ export const Plate = z.strictObject({
   /** The filaments that the plate uses, in tool order. */
   filaments: z.array(PlateFilament).max(MAX_TOOLS),
   objectCount: Count.min(1).nullable(),
-  /** How many of one thing its labelled objects make. A box and its lid are one. Absent if the labels do not tell. */
+  /**
+   * How many parts the labelled objects make. A box and its lid count as one. Absent if the labels do not
+   * tell.
+   */
   partCount: Count.min(1).optional(),
   /** The labels can be read in another way too, so `partCount` is only a guess. */
   countInDoubt: z.literal(true).optional(),
-  /** All its objects. Present if PrintRaft has named one of them. */
+  /** All the plate's objects. Present only if PrintRaft has named one of them, for a mixed plate. */
   labelled: z.array(LabelledObject).max(MAX_OBJECTS).optional(),
   /** Whether the plate has a picture. */
   thumbnail: z.boolean(),
@@ -119,16 +130,25 @@ export const Plate = z.strictObject({
   requiredVolume: Volume.optional(),
   /** A filament changer that the G-code drives even if it has only one filament, such as `MMU3`. */
   changer: requiredLine(40).optional(),
-  /** Nothing shows that the program reaches its end, and nothing that it was cut short. */
+  /**
+   * The file may be truncated: nothing shows that the program reaches its end, but nothing proves that it was
+   * cut short.
+   */
   mayBeCut: z.literal(true).optional(),
-  /** An earlier release stored it without its filaments' `hotend`. It is not printed until it has been read again. */
+  /**
+   * An earlier release stored the plate without its filaments' `hotend`. It is not printed until the file has
+   * been read again.
+   */
   hotendsUnread: z.literal(true).optional(),
   /** Absent until the plate has been scanned. Until then, its other figures are the slicer's summary. */
   scan: PlateScan.optional(),
 });
 export type Plate = z.output<typeof Plate>;
 
-/** `settings` is anything else that is not known to be harmless. `unread` lasts until the library has read an old file again. */
+/**
+ * What a 3MF project can lose when only its triangles are used. `settings` is anything else that is not known
+ * to be harmless. `unread` marks a file from an earlier release until the library has read it again.
+ */
 export const MESH_LOSSES = [
   'plates',
   'negativeVolumes',
@@ -151,9 +171,12 @@ export const Mesh = z.strictObject({
   /** What a 3MF project has that changes the printed part, but that its triangles cannot hold. */
   loses: z.enum(MESH_LOSSES).optional(),
   alsoLoses: z.array(z.enum(MESH_LOSSES)).max(MESH_LOSSES.length).optional(),
-  /** Present if a 3MF has several. They keep their places, and are sliced as one. */
+  /** The number of objects, if a 3MF has several. They keep their places, and are sliced as one. */
   objects: Count.optional(),
-  /** Present if it has a body for each of several colours: how many of its triangles each has, the main one first. */
+  /**
+   * If the model has a body for each of several colours: the number of triangles in each body, the main one
+   * first.
+   */
   bodies: z.array(Count).max(MAX_TOOLS).optional(),
 });
 export type Mesh = z.output<typeof Mesh>;
@@ -191,7 +214,7 @@ export const Thumbnail = z.strictObject({
 export type Thumbnail = z.output<typeof Thumbnail>;
 export const Thumbnails = z.array(Thumbnail).max(MAX_PLATES);
 
-/** A field that follows from the file's contents. Only its scan changes one, once. */
+/** A field that is read from the file's contents. It changes only when the file is scanned. */
 const parsed = <S extends z.ZodType>(schema: S) => managed(schema, { derived: true });
 const { format, slicer, slicerVersion, printerModel, nozzleUm, plates } = FileMetadata.shape;
 
@@ -253,7 +276,7 @@ export const fileFields = {
 /** A sliced file or a model in the library. Its contents are kept outside the log, by `electron/files/library/`. */
 export type LibraryFile = RecordOf<typeof fileFields>;
 
-/** What it takes to store, copy and back up a library file or an attachment. */
+/** The fields that are needed to store, copy and back up a library file or an attachment. */
 export type StoredFile = Pick<
   LibraryFile,
   'id' | 'name' | 'sizeBytes' | 'holders' | 'createdAt' | 'thumbnails' | 'plates' | 'mesh'
@@ -271,7 +294,7 @@ export const isScanned = ({ plates }: StoredFile): boolean => plates.every(({ sc
 
 export const lacksHotends = ({ plates }: StoredFile): boolean => plates.some((plate) => plate.hotendsUnread);
 
-/** Whether an earlier release scanned the plate, which did not note where its objects are. */
+/** Whether the plate was scanned by an earlier release, which did not note where its objects are. */
 export const lacksObjects = ({ scan }: Plate): boolean => Boolean(scan?.heightMm) && !scan?.objects;
 
 /** Whether a plate has no picture, although its scan found moves from which to draw one. */

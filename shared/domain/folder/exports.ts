@@ -1,9 +1,10 @@
 /**
- * Decides, plate by plate, whether a file in a watched folder is new work, a correction or the same again.
+ * Decides, plate by plate, whether a file in a watched folder is new work, a correction or a repeat.
  *
- * A plate with the digest of an earlier one makes no job. One that differs from the earlier plate with its number, for
- * the same printer model, is that plate's revision, and gets a job only if no copy waits. So if a project loses a plate
- * and the next one changes in the same export, that one is taken for the lost plate's revision.
+ * A plate with the same digest as an earlier one is a repeat, and gets no job. A plate that differs from the
+ * earlier plate with the same number and printer model is that plate's revision, and gets a job only if no
+ * copy is waiting. This can guess wrong: if plate 1 is deleted and plate 2 changes in the same export, the
+ * changed plate is taken for a revision of plate 1.
  */
 import { isUsedByOthers } from '../access/ownership.ts';
 import { markQueued } from '../files/handlers.ts';
@@ -34,7 +35,10 @@ function ownedPlate(draft: Draft, ref: PlateRef): OwnedPlate | undefined {
   return plate && part?.supersededBy === null ? { ...plate, part, entry } : undefined;
 }
 
-/** A file whose writer stalled may not have got as far as naming its model. */
+/**
+ * Whether two plates are for the same printer model. The older may name none, if its file was read while it
+ * was only half written.
+ */
 const isForSameModel = ({ file: a }: OwnedPlate, { file: b }: OwnedPlate) =>
   a.printerModel === null || a.printerModel === b.printerModel;
 
@@ -46,13 +50,16 @@ function isUnchanged(old: OwnedPlate, plate: OwnedPlate): boolean {
   );
 }
 
-/** Whether a plate is alone in a part that nobody relies on, so that it can move without a person being asked. */
+/**
+ * Whether a plate is the only one of a part that nobody relies on, so that it can move to another part
+ * without a person being asked.
+ */
 const isUnused = (draft: Draft, { part }: OwnedPlate) =>
   part.plates.length === 1 && !isUsedByOthers(draft, part, null);
 
 /**
- * Compares a file with what its name held before, and records it as the latest export. Returns the numbers of the plates
- * that need a job.
+ * Compares a file with the last export under the same name, and records it as the latest. Returns the numbers
+ * of the plates that need a job.
  * @param key an `exportKey`
  */
 export function takeExport(draft: Draft, key: Id, file: LibraryFile): number[] {
@@ -62,7 +69,8 @@ export function takeExport(draft: Draft, key: Id, file: LibraryFile): number[] {
   const earlier = findAll(draft.get('seenFiles', key)?.plates ?? []);
   const shopJobs = [...draft.openJobs()].filter(({ part }) => !draft.get('parts', part)?.submittedBy);
   const known = [...earlier, ...findAll(shopJobs.sort(inIdOrder).map(plateOf))];
-  // A plate that has only been renumbered is not corrected by the one that has its number now.
+  // Only the earlier plates that are gone can have a revision. A plate that has merely been renumbered is not
+  // replaced by the one that has its number now.
   const missing = earlier.filter((old) => !plates.some((plate) => isUnchanged(old, plate)));
   const newPlates: number[] = [];
   for (const plate of plates) {
@@ -97,14 +105,15 @@ function reviseOverwritten(
 ): boolean {
   const old = ownedPlate(draft, latestRevision(overwritten.part, overwritten));
   if (old === undefined) return !isSeen;
-  // Contents that were seen before can only bring back an earlier revision, and only once if two workstations report
-  // them.
+  // A file that was seen before matters only if it brings back an earlier revision. That happens once, even
+  // if two workstations report the file.
   const restoresRevision = isUnchanged(old, overwritten) && isSamePlate(latestRevision(old.part, plate), old);
   if (isSeen && !restoresRevision) return false;
   const jobs = draft.find('jobs', byPart(old.part.id));
   const waiting = jobs.filter((job) => waitsFor(draft, job, old));
   const isRevision = mayRevise(draft, old, plate);
-  // The new plate then gets a job of its own, so the folder's old one must neither start nor repeat a print that fails.
+  // In these cases the new plate gets a job of its own. The folder's old job is put on hold, so that it
+  // neither starts nor repeats a failed print.
   if (!isRevision || waiting.length === 0)
     for (const job of jobs.filter((candidate) => isFromFolder(candidate) && usesPlate(draft, candidate, old)))
       edit(draft, 'jobs', job.id, holdFields(true));
@@ -125,9 +134,9 @@ const waitsFor = (draft: Draft, job: Job, plate: PlateRef) =>
   usesPlate(draft, job, plate) && (waitingCopies(job) > 0 || [...draft.printsOf(job.id)].some(isUploading));
 
 /**
- * Whether an overwritten plate can be revised without asking. If only the folder's own jobs use it, any export for the
- * same printer model will do. If other work does too, the shop must print the folder's files without approval, and the
- * export must have the same setup and number of plates.
+ * Whether an overwritten plate can be revised without asking. If only the folder's own jobs use it, any
+ * export for the same printer model will do. If other work uses it too, the shop must not require approval,
+ * and the export must have the same setup and number of plates.
  */
 function mayRevise(draft: Draft, old: OwnedPlate, plate: OwnedPlate): boolean {
   const isTrusted = !draft.settings.approvalRequired;

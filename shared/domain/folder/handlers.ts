@@ -1,4 +1,7 @@
-/** Command handlers for watched folders. Deciding in the log is what keeps a file from being queued twice. */
+/**
+ * Command handlers for watched folders. They decide in the log what is new, so that two workstations cannot
+ * queue the same file.
+ */
 import { z } from 'zod';
 import { newRecord } from '../fields.ts';
 import { MATERIALS } from '../filaments/schema.ts';
@@ -102,7 +105,7 @@ function importForLine(
   material: (typeof MATERIALS)[number] | undefined,
   meta: Meta,
 ): CommandResult {
-  // An old export must not come back in place of a later one.
+  // A file that has been imported before is ignored, so that an old export does not replace a later one.
   if (draft.get('seenFiles', fileId) && draft.get('files', fileId)?.unqueuedPlates.length === 0)
     return accept(fileId);
   const body = named && !another && { id: named.order.id, line: named.line.id, fileId, material };
@@ -128,8 +131,9 @@ function importMixed(draft: Draft, file: LibraryFile): CommandResult {
 }
 
 /**
- * Queues a job for each plate of a library file that is new work. A plate that makes no job, usually for lack of
- * a material or weight, is left for a person. Anyone who can write to the folder counts as a submitter.
+ * Queues a job for each plate of a library file that is new work. A plate whose job cannot be created,
+ * usually for lack of a material or weight, is left for a person. Anyone who can write to the folder counts
+ * as a submitter.
  */
 export const importFile = command(
   { permission: null },
@@ -179,8 +183,14 @@ export const dismissFile = command(
   },
 );
 
-/** Identifies a name in a folder. Workstations know a share by different paths, so each has its own record. */
+/**
+ * The key for a file name in a folder. Workstations know a network share by different paths, so each has its
+ * own record.
+ */
 export const exportKey = ({ id, path }: WatchedFolder, name: string) => `${id}/${path}/${name}`;
 
-/** Marks contents that were in a workstation's folder when it was chosen. Another workstation may still import them. */
+/**
+ * The key that marks a file as having been in a workstation's folder when that folder was chosen. Another
+ * workstation may still import the file.
+ */
 export const skipKey = (workstation: string, hash: string) => `${hash}/${workstation}`;

@@ -7,8 +7,8 @@ import { Count } from '../quantities.ts';
 import { requiredLine } from '../text.ts';
 
 /**
- * The most rejected files to list, since more would bury everything else in Today. The rest follow as these are dealt
- * with.
+ * The most rejected files to list, since more would bury everything else on Today. The rest are listed as
+ * these are dealt with.
  */
 export const MAX_REJECTED_FILES = 10;
 
@@ -40,11 +40,12 @@ export const watchedFolderFields = {
 export type WatchedFolder = RecordOf<typeof watchedFolderFields>;
 
 /**
- * What watched folders have held. The id is one of:
- * - a file's hash, if no workstation imports those contents again
- * - a `skipKey`, if one workstation does not
+ * The files that watched folders have held. The id is one of:
+ * - a file's hash, if no workstation should import that file again
+ * - a `skipKey`, if one workstation should skip it
  * - an `exportKey`, with the plates that were last exported under that name.
  *
- * Rows are never deleted, because a file can stay in the folder long after its job and its library file are gone.
+ * Rows are never deleted, because a file can stay in the folder long after its job and its library file are
+ * gone.
  */
 export const seenFileFields = { id: managed(z.string()), plates: managed(z.array(FilePlate).default([])) };

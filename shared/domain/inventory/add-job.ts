@@ -1,4 +1,7 @@
-/** Queues the job of an order or of a minimum stock. The job keeps the colours that were asked for, on any plate. */
+/**
+ * Queues the job of an order or of a minimum stock. The job keeps the colours that were asked for, whichever
+ * plate it uses.
+ */
 import { edit, refuse } from '../handler.ts';
 import { createJob } from '../jobs/handlers.ts';
 import { withMaterials } from '../jobs/materials.ts';
@@ -13,7 +16,10 @@ import type { Id } from '../text.ts';
 import { jobInputsOf } from '../catalogue/choices.ts';
 import { otherColoursMarker, wantedBy } from '../catalogue/colours.ts';
 
-/** Drops the actor's principal, for actions that the shop takes by itself whoever's command caused them. */
+/**
+ * Drops the actor's principal, and so their permission checks, for an action that the shop takes by itself as
+ * a result of someone's command.
+ */
 export const asShop = (meta: Meta): Meta => ({
   ...meta,
   actor: { operator: meta.actor.operator, workstation: meta.actor.workstation },
@@ -51,8 +57,8 @@ export function colouredAs(draft: Draft, job: Job, choice: PartChoice) {
 }
 
 /**
- * Tells a part's open jobs which other colours the part is sold in, so that a similar shade is not taken for theirs.
- * Call it when those colours may have changed.
+ * Tells a part's open jobs which other colours the part is sold in, so that a job for Black does not take
+ * Galaxy Black if both are sold. Call this when those colours may have changed.
  */
 export function updateOtherColours(draft: Draft, part: Id): void {
   const withOtherColours = otherColoursMarker(part, draft.find('products', byPart(part)));

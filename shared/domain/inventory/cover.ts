@@ -78,7 +78,7 @@ function filtersIn(draft: Draft) {
   };
 }
 
-/** An order with this many items gets an index by job, since each of its parts looks an item up. */
+/** An order with this many items gets an index by job, since an item is looked up for each of its parts. */
 const MANY_ITEMS = 20;
 const itemsByJob = weakMemo(
   ({ items }: Order) => new Map(items.flatMap((item) => item.jobs.map((job) => [job, item] as const))),
@@ -89,7 +89,7 @@ const itemOf = (order: Order, job: Id) =>
     ? order.items.find(({ jobs }) => jobs.includes(job))
     : itemsByJob(order).get(job);
 
-/** The items that have a job, a plate or a model to slice, in queue order. */
+/** The claims of the items that have a job, a started plate or a model to slice, in queue order. */
 function itemClaims(
   draft: Draft,
   part: Id,
@@ -102,7 +102,7 @@ function itemClaims(
   function claimOf(order: Order, item: OrderItem, job: Job | undefined, takes: Claim['takes']): ItemClaim {
     return getOrAdd(claims, item, () => {
       const asked = filterFor(item);
-      // A job in any colour keeps the colours of its first plate.
+      // A job that accepts any colour must stay with the colours of its first plate.
       const suitsFirstPlate = job?.askedColours.length ? suiting(job.materials) : undefined;
       const suits = suitsFirstPlate
         ? (made: MadeOf) => asked.suits(made) && suitsFirstPlate(made)
@@ -163,15 +163,15 @@ function doubtfulStock(draft: Draft, part: Id): Stock {
 export type PartChange = Readonly<{
   /** Whether the command has already taken some of the part's stock. */
   hasFallen: boolean;
-  /** The jobs of its new orders, if those are all that has changed. */
+  /** The jobs of the part's new orders, if adding those is all that the command did. Otherwise null. */
   added: readonly Job[] | null;
 }>;
 
 /**
- * The jobs and claims whose cover may change. If the command only added orders, just those and the jobs that share
- * plates are allocated again, so that the 1,000th order for a part takes no longer than the first. That shortcut fails
- * if a sharing job takes any colour: it takes all its parts from one plate or none, and so may free some for any other
- * job.
+ * The jobs and claims whose cover may change. If the command only added orders, only their jobs and the jobs
+ * that share plates are allocated again, so that the 1,000th order for a part takes no longer than the first.
+ * That shortcut is not used if a sharing job accepts any colour: such a job takes all its parts from one
+ * plate or none, and so may free parts for any other job.
  */
 function claimsToCover(draft: Draft, part: Id, started: readonly Started[], added: PartChange['added']) {
   const live = (jobs: readonly Job[]) =>
@@ -258,7 +258,8 @@ function remainingWorkOf(job: Job, { lacks, toPrint, prints }: Cover, started: r
     job.running + job.done > 0
       ? started.flatMap(({ print, isStarter }) => (isStarter && print.job === job.id ? print : []))
       : [];
-  // The rest of a large minimum is queued as the stock arrives.
+  // A job for stock has at most `MAX_STOCK_JOB_PARTS` to print. The rest of a larger minimum is added as
+  // those are made.
   const deferred = job.stockKey === null ? 0 : Math.max(0, toPrint - MAX_STOCK_JOB_PARTS);
   return {
     lacks: lacks - deferred,
@@ -300,7 +301,7 @@ function resize(draft: Draft, job: Job, size: Pick<Job, 'parts' | 'coveredParts'
 
 /**
  * Ends a job that has nothing left to do. A running print keeps it open.
- * @param filled the most parts that it counts as having supplied, or 0 if they are no longer wanted
+ * @param filled the most parts that the job counts as having supplied, or 0 if they are no longer wanted
  */
 function endJob(draft: Draft, job: Job, filled: number): void {
   const started = job.goodParts + job.runningParts;

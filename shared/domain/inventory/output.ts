@@ -34,7 +34,10 @@ const choiceFor = (draft: Draft, job: Job): PartChoice | undefined =>
     ? undefined
     : minimumsIn(draft, job.part).get(job.stockKey)?.choice);
 
-/** Whether such parts will do for the job's order or minimum stock. An operator may have allowed any colour. */
+/**
+ * Whether parts of this material and colour will do for the job's order or minimum stock. An operator may
+ * have allowed any colour.
+ */
 function isWanted(draft: Draft, job: Job, made: MadeOf): boolean {
   const choice = choiceFor(draft, job);
   const allowsAnyColour = job.anyColour && job.ownColourRule;
@@ -85,7 +88,10 @@ function madeBy(draft: Draft, print: Print, job: Job, isLoaded: boolean): MadeOf
   );
 }
 
-/** Preflight also accepts a spool by the colour that its tray reports. Its parts then have the colour that was asked for. */
+/**
+ * Whether a spool suits only because of the colour that its tray reports. Its parts then count as having the
+ * colour that was asked for.
+ */
 const isOnlyByTray = (entry: JobMaterial, found: SpoolWithFilament, printer: Printer | undefined) =>
   !filamentSuits(entry, found.filament) && suitsByTray(entry, found.filament, trayColour(printer, found));
 
@@ -96,12 +102,14 @@ const filamentsIn = (draft: Draft, { materials }: Print) =>
 function withFilaments(draft: Draft, before: Print, print: Print, job: Job): Print {
   const earlierMadeOf = before.job === job.id ? before.madeOf : null;
   const filaments = filamentsIn(draft, print);
-  // Charging no spool does not change what the parts are.
+  // If a person corrects an ended print so that no spool is charged, its parts keep their material and
+  // colours.
   const isUncharged = print.outcome !== 'running' && filaments.flat().length === 0;
   if (earlierMadeOf && (isUncharged || isSameValue(filaments, filamentsIn(draft, before)))) return print;
   const made = madeBy(draft, print, job, before.outcome === 'running');
   if (earlierMadeOf && sameAs(earlierMadeOf)(made)) return print;
-  // A start that preflight passes is never a substitute, or automatic dispatch would repeat it for ever.
+  // A new print is a substitute only if its start said so. Otherwise auto-start would repeat for ever a print
+  // that preflight passes.
   const canBeSubstitute = before === print ? print.substitute : !isFullyShipped(draft, before);
   return { ...print, madeOf: made, substitute: canBeSubstitute && !isWanted(draft, job, made) };
 }
@@ -126,7 +134,10 @@ function withPlate(draft: Draft, before: Print, print: Print, job: Job): Print {
   };
 }
 
-/** Call after each command. It sets `madeOf` and `substitute` when a print's job, spools or plate have changed. */
+/**
+ * Sets a print's `madeOf` and `substitute` when its job, spools or plate have changed. Call this after each
+ * command.
+ */
 export function reviewOutput(draft: Draft): void {
   for (const touched of [...draft.touched()]) {
     const print = touched.table === 'prints' && draft.getLiveOrArchived('prints', touched.id);
@@ -157,7 +168,8 @@ export function checkOwnedEdit(draft: Draft, meta: Meta): CommandResult | null {
     const job = viewIn(draft, draft.get('jobs', touched.id));
     if (!job || !before || !isOwned(job)) continue;
     const isChanged = (name: keyof JobView) => !isSameValue(before[name], job[name]);
-    // Otherwise the part and its plate decide these.
+    // These can be edited only on a job that has lost its file. On any other, the part and its plate decide
+    // them.
     if (job.fileId === null && (isChanged('part') || isChanged('partsPerPlate')))
       return refuse({ code: 'partFileDeleted', params: { name: before.name } });
     if (!PLATE_FIELDS.some(isChanged) && !isChanged('anyColour')) continue;

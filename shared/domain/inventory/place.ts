@@ -1,4 +1,7 @@
-/** An item's next job takes over from one that has lost its plate, even if a model has to be sliced in between. */
+/**
+ * Carries a job's place in the queue over to the item's next job, when the first has lost its plate. This
+ * works even if a model has to be sliced in between.
+ */
 import { isSameValue } from '../canonical.ts';
 import { withCurrentPlate } from '../jobs/files.ts';
 import { viewIn } from '../jobs/figures.ts';

@@ -1,4 +1,7 @@
-/** Adds to `settings.edit` what its `anyColour` means for the queue. Orders keep the colours that they have fixed. */
+/**
+ * Extends `settings.edit`, so that a change of `anyColour` also updates the queued jobs. Orders keep the
+ * colours that they already have.
+ */
 import { resolveBoughtParts } from '../catalogue/bought-parts.ts';
 import { edit, refuse } from '../handler.ts';
 import { followShopColourRule } from '../jobs/colours.ts';

@@ -1,8 +1,9 @@
 /**
  * Allocates unreserved stock to waiting copies, in queue order, for the materials that have no assigned
  * spool. No gram goes to two jobs; what a job does not get is its shortfall. The allocation is computed on
- * demand and never stored, so it follows every delivery, weighing and move in the queue. Filament without a spool
- * record has no known weight, so a material that it suits claims nothing.
+ * demand and never stored, so it follows every delivery, weighing and move in the queue. Filament that is
+ * loaded without a spool record has no known weight, so a job that can use it claims no stock of that
+ * material.
  */
 import { sumBy } from '../../lib/arrays.ts';
 import { addTo } from '../../lib/maps.ts';
@@ -28,15 +29,18 @@ export type Inventory = Readonly<{
   printers: Records<Printer>;
 }>;
 
-/** Whether the shop keeps records of its spools, even if all are used up. If not, nothing is ever short. */
+/**
+ * Whether the shop keeps records of its spools, even if all are used up. If it does not, no job is ever short
+ * of filament.
+ */
 export function keepsSpools({ spools, filaments }: Pick<Inventory, 'spools' | 'filaments'>): boolean {
   for (const spool of spools.values()) if (filaments.get(spool.filament)?.retired === false) return true;
   return false;
 }
 
 /**
- * A material, in a required colour or (null) in any. It lists the filaments that match, and the printers that have a
- * match loaded without a spool record.
+ * A material in a required colour, or in any colour if that is null. It lists the filaments that match, and
+ * the printers that have a match loaded without a spool record.
  */
 type Requirement = Readonly<{
   material: string;
@@ -73,7 +77,7 @@ export class Allocation {
   readonly #filaments: readonly Filament[];
   /** Unreserved milligrams by filament, before the allocation. */
   readonly #free = new Map<Id, number>();
-  /** The colours by which printers describe each filament. */
+  /** The colours that printers' trays report for each filament. */
   readonly #trayColours = new Map<Id, Set<string>>();
   readonly #unrecorded: readonly Readonly<{ printer: Id; content: Content }>[];
   readonly #requirements = new Map<string, Requirement>();
@@ -82,7 +86,10 @@ export class Allocation {
   readonly #claimsByJob = new Map<Id, readonly Claim[]>();
   readonly #pool: StockPool;
   readonly #spare = new Map<Id, number>();
-  /** A pool with only the first `count` claims. It is reused while jobs are asked about in queue order. */
+  /**
+   * A pool from which only the first `count` claims have taken. It is reused as long as callers ask about
+   * jobs in queue order.
+   */
   #front: { pool: StockPool; count: number } | null = null;
 
   constructor({ filaments, spools, jobs, printers }: Inventory) {
@@ -106,7 +113,8 @@ export class Allocation {
     const exhausted = new Set<Requirement>();
     for (const job of [...jobs.values()].filter(needsAllocation).sort(inQueueOrder)) {
       const claims = this.#claimsFor(job);
-      // The next copy comes first, or one material's later copies could starve another material.
+      // The next copy is covered first. Otherwise the later copies of one material could use up filament that
+      // the next copy needs for another.
       this.#cover(claims, 1, exhausted);
       this.#cover(claims, waitingCopies(job) - 1, exhausted);
       for (const claim of claims) this.#claims.push(claim);
@@ -126,7 +134,7 @@ export class Allocation {
 
   /**
    * Whether the job's next copy has all its filament.
-   * @param plate the one that the copy would use. A lighter one than the job's own needs less.
+   * @param plate the plate that the copy would use. If it is lighter than the job's own, it needs less.
    */
   coversNextCopy(job: Job, plate: Pick<Job, 'materials'> = job): boolean {
     const share =
@@ -145,7 +153,10 @@ export class Allocation {
     return mg;
   }
 
-  /** How much the jobs ahead of `job`, and all other jobs, would lose if it took these amounts. */
+  /**
+   * How much filament the jobs ahead of `job` (`aheadMg`), and all other jobs (`totalMg`), would lose if
+   * `job` took these amounts.
+   */
   losses(job: Job, draws: readonly Draw[]): Readonly<{ aheadMg: number; totalMg: number }> {
     const wantedMg = sumBy(draws, 'mg');
     if (draws.every(({ filament }) => wantedMg <= this.spareMg(filament))) return { aheadMg: 0, totalMg: 0 };
@@ -168,7 +179,10 @@ export class Allocation {
     return new Map([...this.#free].map(([filament, mg]) => [filament, mg - pool.freeMg(filament)]));
   }
 
-  /** @param exhausted the requirements for which nothing is left */
+  /**
+   * Takes filament for `copies` copies of each claim.
+   * @param exhausted the requirements for which nothing is left
+   */
   #cover(claims: readonly Claim[], copies: number, exhausted: Set<Requirement>): void {
     if (copies === 0) return;
     for (const claim of claims) {

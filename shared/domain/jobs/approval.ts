@@ -83,8 +83,8 @@ function pendingJob(draft: Draft, id: Id): Job | CommandResult {
 }
 
 /**
- * Makes a job wait for approval again after a submitter has changed its plates. That includes a finished job, since
- * rejecting a part would reopen it.
+ * Makes a job wait for approval again after a submitter has changed its plates. This applies to a finished
+ * job too, since rejecting a part would reopen it.
  */
 export function askForApproval(draft: Draft, id: Id): void {
   const job = draft.get('jobs', id);

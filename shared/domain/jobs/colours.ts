@@ -89,7 +89,7 @@ export function resolveColours(
   };
   if (request.anyColour === undefined) return fields;
   const allowsAny = request.anyColour ?? draft.settings.anyColour;
-  // Only an explicit `anyColour: true` releases the colours that the first copy fixed.
+  // The first copy decides the colours of the rest, and only an explicit `anyColour: true` lifts that.
   const isReleased = request.anyColour === true;
   const isAffected = ({ tool, colour }: JobMaterial) =>
     request.anyColour !== null ||
@@ -112,7 +112,10 @@ const copiesOf = (draft: Draft, job: Id) =>
     ({ outcome, substitute }) => !substitute && (outcome === 'running' || outcome === 'done'),
   );
 
-/** Applies the shop's setting to the colours that come from the job's file. A job with a copy, an order or a minimum stock keeps its colours. */
+/**
+ * Applies the shop's `anyColour` setting to the colours that come from the job's file. A job keeps its
+ * colours if it has started a copy, or prints for an order or for stock.
+ */
 export function followShopColourRule<J extends Job>(draft: Draft, job: J): J {
   const { anyColour } = draft.settings;
   if (job.ownColourRule || job.anyColour === anyColour || isOwned(job)) return job;
@@ -127,9 +130,9 @@ export function followShopColourRule<J extends Job>(draft: Draft, job: J): J {
 }
 
 /**
- * Makes the colours of a job's first copy required for the rest: if 5 copies may be any colour and the first starts in
- * red, the other 4 must be red. Another colour that a person accepts for a later copy, or for an order, is an exception
- * and changes nothing.
+ * Makes the colours of a job's first copy required for the rest: if 5 copies may be any colour and the first
+ * starts in red, the other 4 must be red. If a person accepts another colour for a later copy, or for an
+ * order, the required colour stays as it is.
  * @param job as it was before the start
  * @param contentOf what one of the plate's tools prints from
  */
@@ -156,8 +159,8 @@ export function keepColours<J extends Job>(
 }
 
 /**
- * Gives the job back the colours that it asked for once no copy in the first copy's colour is left, as when that copy
- * has failed.
+ * Restores the colours that the job first asked for, once no copy is left in the colour that its first copy
+ * set, as when that copy has failed.
  */
 export function releaseColours<J extends Job>(draft: Draft, job: J): J {
   if (job.askedColours.length === 0) return followShopColourRule(draft, job);
@@ -168,7 +171,10 @@ export function releaseColours<J extends Job>(draft: Draft, job: J): J {
   return followShopColourRule(draft, { ...job, ...withMaterials(materials), askedColours: kept });
 }
 
-/** For an undo: the `restored` job keeps the colours of the `current` one for as long as another copy has them. */
+/**
+ * For an undo: the `restored` job keeps the required colours of the `current` one, as long as a copy in those
+ * colours remains.
+ */
 export function restoreColours(draft: Draft, restored: JobView, current: Job): JobView {
   if (restored.askedColours.length >= current.askedColours.length) return releaseColours(draft, restored);
   const { askedColours } = current;
@@ -179,7 +185,7 @@ export function restoreColours(draft: Draft, restored: JobView, current: Job): J
   return releaseColours(draft, { ...restored, ...withMaterials(materials), askedColours });
 }
 
-/** Gives a job that replaces some of the parts of `original` the colours in which the others were printed. */
+/** Gives a job that reprints some of `original`'s parts the colours in which the other parts were printed. */
 export function matchColours(draft: Draft, id: Id, original: Job): void {
   const job = draft.get('jobs', id);
   if (job === undefined) return;

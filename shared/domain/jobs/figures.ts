@@ -18,7 +18,7 @@ import { FIGURES, type Figures, type Job, type JobMaterial, type JobView, plateO
 export const plateName = ({ name, plates }: LibraryFile, plateIndex: number): string =>
   plates.length > 1 ? `${name} #${plateIndex}` : name;
 
-/** The total weight of the materials, and what the first one is. */
+/** The total weight of the materials, and the material, colour and spool of the first. */
 export function summariseMaterials(materials: readonly JobMaterial[]) {
   const { material = null, colour = null, spool = null } = materials[0] ?? {};
   return { weightMg: sumBy(materials, 'weightMg'), material, colour, spool };
@@ -89,7 +89,7 @@ export function withFigures(library: Library, view: JobView): JobView {
   const computed: Figures = {
     ...libraryFigures(part, library.files.get(view.fileId), view),
     name: part ? view.name : view.file,
-    // A quantity is stored only on the plate.
+    // `partsPerPlate` is stored on the part's plate, so it never counts as differing.
     ...(entryOf(part, view) && { partsPerPlate: view.partsPerPlate }),
   };
   const isFixed = view.completedAt !== null && (view.part ?? view.fileId) !== null;
@@ -103,6 +103,9 @@ export const figuresIn = (
   isKept: (name: keyof Figures) => boolean = () => true,
 ): Job['figures'] => Object.fromEntries(FIGURES.filter(isKept).map((name) => [name, view[name]]));
 
-/** A record of any table, as reads, exports and the activity log have it. */
+/**
+ * Returns a record of any table in the form that reads, exports and the activity log use. Only jobs differ
+ * from their stored form.
+ */
 export const viewRecord = <R extends object | undefined>(library: Library, table: string, record: R): R =>
   table === 'jobs' ? (viewJob(library, record as Job | undefined) as R) : record;

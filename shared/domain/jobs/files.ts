@@ -1,4 +1,6 @@
-/** Chooses the plate of a job's part that its materials are for. */
+/**
+ * Chooses the job's own plate among those of its part. The job's materials and figures describe that plate.
+ */
 import type { z } from 'zod';
 import { fullMaterial } from '../filaments/materials.ts';
 import { omitUndefined } from '../fields.ts';
@@ -103,7 +105,7 @@ export function resolveFiles(draft: Draft, body: Body, job?: JobView): Body | Re
   if (fileId === null && plateIndex === null && !body.part && !job?.fileId) return body;
   const keepsPlate =
     job !== undefined && isSamePlate(job, { fileId, plateIndex }) && (body.part ?? job.part) === job.part;
-  // A finished job can outlive its plate.
+  // A finished job's plate may have been deleted, so it is not looked up.
   if (keepsPlate && job.completedAt !== null) return { ...body, part: job.part, plateIndex };
   const found = lookUpPart(draft, { part: body.part ?? jobPart?.id, fileId, plateIndex });
   if ('code' in found) return found;
@@ -123,8 +125,8 @@ export function resolveFiles(draft: Draft, body: Body, job?: JobView): Body | Re
 }
 
 /**
- * Stores the `partsPerPlate` of a job on its plate, if nobody has counted that plate and no order or product uses the
- * part. Otherwise another quantity is refused, and has to be set on the part.
+ * Stores a job's `partsPerPlate` on its plate, if nobody has counted that plate and no order or product uses
+ * the part. Otherwise a different quantity is refused, and has to be set on the part.
  */
 function checkQuantity(draft: Draft, part: Part, plate: LibraryPlate, quantity?: number): Refusal | null {
   const entry = entryOf(part, plate);
@@ -166,7 +168,10 @@ function materialOn(draft: Draft, spool?: string | null): string | null {
   return filament ? fullMaterial(filament) : null;
 }
 
-/** Applies the one-material shorthand. With several filaments, `material` only names those that the file does not. */
+/**
+ * Applies the shorthand for a single material. If the plate has several filaments, `material` only fills in
+ * those that the file does not name.
+ */
 function completeMaterials(
   draft: Draft,
   { filaments }: LibraryPlate,
@@ -193,8 +198,8 @@ function completeMaterials(
 }
 
 /**
- * Returns whether a material's colour survives a change of file. It does if a person or the first copy chose it, and
- * not if it came from the old file.
+ * Returns a function that says whether a material's colour survives a change of file. It does if a person or
+ * the first copy chose it, and not if it came from the old file.
  */
 function hasOwnColour(draft: Draft, job: JobView): (entry: JobMaterial) => boolean {
   const stated = fileColours(draft, job);
@@ -242,8 +247,8 @@ export function withPrintersPlate(draft: Draft, job: JobView): JobView {
 }
 
 /**
- * Returns the job as it would be printed now that its part may have changed: with the latest revision of its plate, or
- * another plate, or none. The caller recounts its copies.
+ * Returns the job as it would be printed after a change to its part: with the latest revision of its plate,
+ * with another plate, or with none. The caller must recount its copies.
  */
 export const withCurrentPlate = (draft: Draft, job: JobView): JobView =>
   withFigures(libraryOf(draft), onCurrentPlate(draft, job));
@@ -300,7 +305,10 @@ function inOwnMaterial(library: Library, job: JobView, plate: LibraryPlate): Lib
   };
 }
 
-/** Returns a refusal if the job is open and its file has been deleted, which an undo could bring about. */
+/**
+ * Returns a refusal if the job is open and its file has been deleted, which can happen when an undo reopens a
+ * job.
+ */
 export function checkFilesExist(draft: Draft, job: JobView): Refusal | null {
   const isMissing = job.completedAt === null && job.fileId !== null && !draft.get('files', job.fileId);
   return isMissing ? { code: 'fileDeleted', params: { job: job.id } } : null;

@@ -49,8 +49,8 @@ import { markQueued } from '../files/handlers.ts';
 const FIRST_RANK = 2 ** 42;
 /** Gives each job in a batch its own rank. Must exceed `MAX_BATCH`. */
 const RANKS_PER_ENTRY = 1_024;
-const newRank = ({ index, position: queueDate = 0 }: Meta) =>
-  FIRST_RANK + index + queueDate / RANKS_PER_ENTRY;
+const newRank = ({ index, position: position = 0 }: Meta) =>
+  FIRST_RANK + index + position / RANKS_PER_ENTRY;
 
 type JobInputs = Omit<NewRecord<typeof jobViewFields>, 'id' | 'createdAt' | 'rank'>;
 
@@ -168,8 +168,8 @@ export function adjustOpenJobs(draft: Draft, printer: Id | null, by: 1 | -1): vo
 }
 
 /**
- * If the original spool is retired or has too little left, the new job requires its material and colour
- * instead. It uses the plates that its part has now.
+ * Duplicates a job, with the plates that its part has now. If an assigned spool is retired or has too little
+ * left, the new job requires that spool's material and colour instead.
  */
 export const repeatJob = command(
   {
@@ -183,7 +183,8 @@ export const repeatJob = command(
     if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
     const original = draft.getLiveOrArchived('jobs', originalId);
     if (original === undefined) return notFound('jobs', originalId);
-    // A job for an order or for stock stays with its version, but its repeat belongs to neither.
+    // The repeat is not for the original's order or stock, so it also moves to the latest version of the
+    // part.
     const job = withCurrentPlate(draft, { ...viewIn(draft, original), order: null, stockKey: null });
     const priority = actorCan(draft, meta, 'jobs.manage') ? job.priority : Math.min(job.priority, 0);
     const parts = amount.parts ?? (amount.copies === undefined ? job.parts : null);
@@ -276,7 +277,7 @@ export const editJob = command(
     const queueDate = mayReorder ? {} : { orderDueAt: job.orderDueAt };
     const result = updateJob(draft, job, { ...fields, ...colours, ...queueDate }, meta);
     const edited = draft.get('jobs', id);
-    // This includes an edit that completes the job, since rejecting a part would reopen it.
+    // Even an edit that completes the job needs approval, since rejecting a part would reopen the job.
     const needsReview =
       result.ok && edited !== before && job.completedAt === null && needsApproval(draft, meta);
     return needsReview && edited ? setApproval(draft, edited, 'pending') : result;

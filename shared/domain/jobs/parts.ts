@@ -13,7 +13,7 @@ type Amount = Pick<JobView, 'copies' | 'parts' | 'partsPerPlate'> & Partial<Pick
 const rejectedOn = ({ rejects }: Pick<Print, 'rejects'>) => sumBy(rejects, 'parts');
 export const goodPartsOn = (print: Print) => (print.outcome === 'done' ? print.parts - rejectedOn(print) : 0);
 
-/** The good parts that a plate has, or will have if it finishes. */
+/** The good parts that a print has made, or will make if it finishes. */
 export const partsOn = (print: Print) => (print.outcome === 'running' ? print.parts : goodPartsOn(print));
 
 /**
@@ -39,7 +39,10 @@ function shareAt(print: Print, member: number): Share {
 export const sharesOf = (print: Print): Share[] =>
   print.members.length === 0 ? [print] : print.members.map((_, member) => shareAt(print, member));
 
-/** The share of the job that started the print. The other members count on it as on any shared plate. */
+/**
+ * The share of the job that started the print. The other jobs treat the print like any other job's plate that
+ * has parts for them.
+ */
 export function ownShare(print: Print): Share {
   const member = print.members.findIndex(({ job }) => job === print.job);
   return member < 0 ? print : shareAt(print, member);
@@ -99,7 +102,7 @@ export function resolveCopies(
 export function countParts(job: JobView, prints: readonly Print[], at: number): JobView {
   const counted = {
     ...job,
-    // A job that has given up all its parts counts its plates.
+    // A job that no longer wants any parts goes back to counting plates.
     parts: job.parts === 0 ? null : job.parts,
     goodParts: sumBy(prints, jobPartsOn),
     runningParts: sumBy(prints, runningPartsOn),

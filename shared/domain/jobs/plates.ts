@@ -26,8 +26,8 @@ import type { Id } from '../text.ts';
 import { isOwned, type Job, type JobMaterial, type JobView, waitingParts } from './schema.ts';
 
 /**
- * What a job prints with one plate of its part. The job itself has these fields for its own plate, and so is a
- * `JobPlate` too.
+ * What a job prints with one of its part's plates. A `JobView` has these fields for the job's own plate, and
+ * so is a `JobPlate` too.
  */
 export type JobPlate = Pick<
   JobView,
@@ -44,9 +44,9 @@ export type JobPlate = Pick<
 export type PartialMaterial = Omit<JobMaterial, 'weightMg'> & Readonly<{ weightMg: number | null }>;
 
 /**
- * The plates that a job can be printed with: its own, and its part's others in the same material. For an order or for
- * stock, they must have the same colours. A job that counts copies gets a plate of another size only if neither
- * quantity is a guess.
+ * The plates that a job can be printed with: its own, and the other plates of its part in the same material.
+ * If the job is for an order or for stock, they must have the same colours too. A job that counts copies gets
+ * a plate with another quantity only if neither quantity is a guess.
  */
 export const jobPlatesOf = (library: Library, job: Job): JobPlate[] =>
   jobPlatesOfView(library, viewJob(library, job));
@@ -85,7 +85,7 @@ export const fileIdsOf = (library: Library, job: Job): Id[] =>
 export const bestFor = (jobPlates: readonly JobPlate[], printer: Printer): readonly JobPlate[] =>
   lowestBy(jobPlates, (jobPlate) => filePenalty(jobPlate, printer));
 
-/** One spare part counts as much as this many plate changes. */
+/** One spare part costs as much as printing this many more plates. */
 const SPARE_COST = 2;
 
 /**
@@ -98,7 +98,7 @@ export function plateScore(first: JobPlate, all: readonly JobPlate[], parts: num
     return plates + SPARE_COST * (plates * partsPerPlate - wanted);
   };
   const fullPlates = Math.floor(parts / first.partsPerPlate);
-  // One full plate fewer may leave a remainder that another plate divides.
+  // One full plate fewer is tried too, since another plate may then make the remainder without spares.
   const costs = [fullPlates, fullPlates - 1].flatMap((plates) => {
     const made = Math.min(parts, Math.max(1, plates) * first.partsPerPlate);
     return all.map((last) => cost(made, first) + cost(parts - made, last));
@@ -113,7 +113,7 @@ export function plateScore(first: JobPlate, all: readonly JobPlate[], parts: num
 export function chooseJobPlate(job: JobView, jobPlates: readonly JobPlate[]): JobPlate {
   if (job.parts === null && jobPlates.includes(job)) return job;
   const parts = Math.max(1, waitingParts(job));
-  // Other jobs count on a mixed plate, so it makes the job's last parts.
+  // A mixed plate is preferred if it makes all of the job's remaining parts, because other jobs count on it.
   const mixed = jobPlates.findLast(({ member, partsPerPlate }) => member && partsPerPlate >= parts);
   if (mixed) return mixed;
   const usable = lowestBy(jobPlates, ({ member }) => Number(member !== undefined));
@@ -190,8 +190,8 @@ export const askedMaterials = ({
 type Chosen = Pick<Job, 'materials' | 'askedColours' | 'anyColour'>;
 
 /**
- * The position of the filament for the part's body: the one that is used at least twice as much as any other, or -1. A
- * smaller lead may be due to purging.
+ * The position of the filament for the part's body, which is the one that is used at least twice as much as
+ * any other, or -1. A smaller difference may be due to purging.
  */
 function bodyOf(filaments: readonly (PlateFilament | PartialMaterial)[]): number {
   const weights = filaments.map((filament) => weightOf({ lengthMm: null, ...filament }, 'PLA') ?? 0);
@@ -209,7 +209,8 @@ function counterpartsOf(filaments: readonly PlateFilament[], job: Chosen): (JobM
     (wanted, hex) => wanted !== null && hex !== null && colourMatches(wanted, { colour: hex, hex }),
     () => true,
   ];
-  // The body stays the body, even if the plate has it in the colour of the job's lettering.
+  // The plate's body is paired with the job's body first, even if the plate has it in the colour of the job's
+  // lettering.
   const body = bodyOf(filaments);
   const jobBody = bodyOf(asked);
   const byPosition = filaments.map((filament) =>
@@ -239,8 +240,8 @@ type KeepsColour = (entry: JobMaterial) => boolean;
 
 /**
  * Converts a plate's filaments to materials.
- * @param job a filament takes the colour and spool of its counterpart among the job's materials
- * @param keepsColour false for a counterpart whose colour gives way to the plate's
+ * @param job each filament takes the colour and spool of its counterpart among this job's materials
+ * @param keepsColour returns false for a counterpart whose colour the plate's should replace
  */
 export function materialsOf(
   filaments: readonly PlateFilament[],

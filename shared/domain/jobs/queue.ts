@@ -5,7 +5,7 @@ import { byId, Id } from '../text.ts';
 
 type QueuePosition = Pick<Job, 'id' | 'priority' | 'orderDueAt' | 'rank'>;
 
-/** Sorts the job to print next first. */
+/** Compares jobs so that the one to print next comes first. */
 export function inQueueOrder(job: QueuePosition, other: QueuePosition): number {
   if (job.priority !== other.priority) return other.priority - job.priority;
   const due = job.orderDueAt ?? Infinity;

@@ -98,7 +98,8 @@ export function availableOn(draft: Draft, spool: Spool, job: Job): number {
   const ahead = [...draft.jobsToAllocate()].filter(
     (other) => other.id !== job.id && inQueueOrder(other, job) < 0,
   );
-  // `/api/v1` counts all of its jobs on a spool, as the original system does.
+  // A job from `/api/v1` is also checked against that API's jobs that no longer reserve the spool, since its
+  // clients expect all their jobs to count.
   const unreserved = job.recordOnly ? [...draft.openJobs()].filter((other) => other.unreserved) : [];
   const freeMg =
     freeOn(spool) - sumBy(unreserved, (other) => waitingCopies(other) * copyMgOn(other, spool.id));

@@ -42,7 +42,7 @@ const AskedColour = JobMaterial.pick({ tool: true, colour: true, colourRequired:
   .extend({ print: z.string() })
   .readonly();
 
-/** `print` is given for a print that failed after it had started. */
+/** A failed start or print. `print` is set if the print failed after it had started. */
 const Failure = AttemptReason.extend({ printer: z.string(), print: z.string().optional() });
 
 /** A job's name and the figures of one copy. `viewJob` takes them from the library, unless `figures` has them. */
@@ -241,7 +241,10 @@ export const jobFields = {
   rejectedParts: managed(Count.default(0), { csv: ['Rejected parts'], exportOnly: true }),
   /** The most recently started print. */
   print: managed(z.string().nullable().default(null), { derived: true }),
-  /** Jobs of equal priority are sorted by `orderDueAt`, then `rank`. It equals `dueAt` until the job is moved. */
+  /**
+   * Jobs of equal priority are sorted by `orderDueAt`, and then by `rank`. `orderDueAt` equals `dueAt` until
+   * the job is moved.
+   */
   orderDueAt: managed(z.number().nullable().default(null), { unit: 'epochMs' }),
   rank: managed(z.number()),
   createdAt: managed(z.number(), {
@@ -270,7 +273,10 @@ export const jobViewFields = { ...figureFields, ...shorthandFields, ...jobFields
 /** A job as people and programs see it, from `viewJob`. */
 export type JobView = RecordOf<typeof jobViewFields>;
 
-/** Drops what `viewJob` or `withMaterials` has added. A snapshot with any of it would not load. */
+/**
+ * The job without the fields that `viewJob` or `withMaterials` adds. A snapshot with any of them would not
+ * load.
+ */
 export const storedJob = (job: Job): Job =>
   'name' in job || 'weightMg' in job ? newRecord(jobFields, job) : job;
 
@@ -306,12 +312,15 @@ export const suppliedParts = (job: Pick<Job, 'goodParts' | 'coveredParts' | 'sta
 export const isOwned = ({ order, stockKey }: Job) => order !== null || stockKey !== null;
 
 /**
- * Whether the job stays open after its last plate. A job for an order or for stock ends only once its parts have
- * arrived there.
+ * Whether the job stays open after its last plate has printed. A job for an order or for stock ends only once
+ * its parts have been cleared and booked.
  */
 export const staysOpen = (job: Job) => isOwned(job) && job.completedAt === null;
 
-/** Whether the job's parts have been collected. Parts that are printed again after that have to be collected again. */
+/**
+ * Whether the job's parts have been collected. If the job prints more parts afterwards, it counts as
+ * uncollected again.
+ */
 export const isHandedOver = ({ status, completedAt, handedOverAt }: Job) =>
   status === 'Done' && handedOverAt !== null && handedOverAt >= (completedAt ?? 0);
 
@@ -325,7 +334,10 @@ export const holdsStock = (job: Job) =>
 export const needsAllocation = (job: Job) =>
   holdsStock(job) && job.materials.some(({ spool }) => spool === null);
 
-/** The fields for a person's decision to hold or release a job, which replaces whatever held it before. */
+/**
+ * The fields to set when a person holds or releases a job. Their decision replaces any earlier reason for the
+ * hold.
+ */
 export const holdFields = (held: boolean) => ({ held, heldBy: null, failedStarts: [] });
 
 export const isOnHold = ({ held, completedAt }: Pick<Job, 'held' | 'completedAt'>): boolean =>

@@ -11,7 +11,7 @@ type Wanted = Pick<JobMaterial, 'material' | 'colour' | 'colourRequired' | 'othe
 export const wantedKey = ({ material, colour, colourRequired, otherColours }: Wanted): string =>
   JSON.stringify([material, colour, colourRequired, otherColours]);
 
-/** Checks the colour if the job requires one. */
+/** Whether a loaded filament has the colour that the job requires. True if it requires none. */
 export const colourSuits = (
   { colour, colourRequired, otherColours }: Wanted,
   loaded: Pick<Content, 'colour' | 'hex'>,
@@ -25,7 +25,7 @@ export const filamentSuits = (wanted: Wanted, filament: Filament): boolean =>
   (wanted.material === null || materialFamily(wanted.material) === familyOf(filament)) &&
   colourSuits(wanted, filament);
 
-/** The colour by which a printer describes one of its spools, unless that contradicts the spool. */
+/** The colour that a printer's tray reports for a spool, unless that contradicts the spool's record. */
 export function trayColour(
   printer: Printer | undefined,
   { spool, filament }: SpoolWithFilament,

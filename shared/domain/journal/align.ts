@@ -1,7 +1,8 @@
 /**
- * Matches a sighting, which is one report of a run, to a print that is on record, or else finds where a new one
- * belongs. Ids decide first, and then the order in which the witness (the workstation or history that reports it) saw
- * things. Times only choose among what is left, since clocks get set.
+ * Matches a sighting to a recorded print, or else finds where a new print belongs. A sighting is one report
+ * of a run by a witness, which is a workstation or the printer's history. Ids decide first, and then the
+ * order in which the witness saw things. Times only choose among the remaining candidates, since clocks can
+ * be wrong.
  */
 import type { LiveState, Print } from '../model.ts';
 import type { Connection, RunIdentity } from '../printers/connection-schema.ts';
@@ -9,7 +10,7 @@ import type { Sighting } from '../prints/sighting-schema.ts';
 import { byId, type Id } from '../text.ts';
 import type { Journal } from './schema.ts';
 
-/** The error in a history's times, since a printer dates it in whole seconds and is polled. */
+/** How far a history's times can be off, since a printer gives whole seconds and is only polled. */
 const HISTORY_TOLERANCE_MS = 5_000;
 /** The workstation that read the history and the one that dated the print may disagree about the time. */
 export const CLOCK_TOLERANCE_MS = 300_000;
@@ -18,7 +19,10 @@ type Identity = Readonly<{ file: string | null; runId?: string | null | undefine
 
 const agree = (a: string | null | undefined, b: string | null | undefined) => !a || !b || a === b;
 
-/** Printers omit the name or the id at times, so runs differ only if a reported value differs. */
+/**
+ * Whether two reports may be of the same run. Printers sometimes omit the file name or the id, so only a
+ * value that both report can differ.
+ */
 export const mayBeSameRun = (a: Identity, b: Identity): boolean =>
   agree(a.file, b.file) && agree(a.runId, b.runId);
 
@@ -42,7 +46,8 @@ export const isReprintOf = (shown: Connection['shown'], run: Result): boolean =>
   shown !== 'nothing' && shown?.wasStopped === true && run.outcome === 'done' && !run.runId;
 
 /**
- * Whether the records already have this run as the one that the printer shows. They do not if they lack its file name.
+ * Whether the records already have this run as the one on the printer's screen. False if the records lack the
+ * file name that is now reported.
  */
 export function isShown({ shown }: Connection, run: Result): boolean {
   if (shown === null || shown === 'nothing' || isReprintOf(shown, run)) return false;
@@ -55,7 +60,10 @@ const runIdOf = ({ run, attempt }: Print) => run?.runId ?? attempt?.runId ?? nul
 const mayBeRun = (print: Print, run: Identity) =>
   mayBeSameRun({ file: fileOf(print), runId: runIdOf(print) }, run);
 
-/** Whether the printer has said how a run ended. Any other run may have been interrupted and repeated. */
+/**
+ * Whether the printer has said how a run ended. A run without a result may have been interrupted and
+ * repeated.
+ */
 const hasResult = ({ run, outcome }: Print) => Boolean(run?.recordedAt) && outcome !== 'unknown';
 
 /** A printer's live prints that have run or been sent, in the order in which they began. */
@@ -72,9 +80,9 @@ export const runsIn = ({ prints, journals }: LiveState, printer: Id): Print[] =>
   runsOn(prints.values(), printer, journals.get(printer));
 
 export type Alignment = Readonly<{
-  /** The print that already stands for the run. */
+  /** The print that is already recorded for the run. */
   print: Print | undefined;
-  /** For a new run, the first that is known to have followed it. */
+  /** For a new run: the first recorded print that is known to have followed it. */
   next: Print | undefined;
 }>;
 
@@ -82,7 +90,7 @@ type Evidence = Readonly<{
   runs: readonly Print[];
   /** The runs that the sighting does not contradict. */
   candidates: readonly Print[];
-  /** The runs after the last one that the witness has accounted for. */
+  /** The runs after the last one that the witness is known to have reported. */
   open: readonly Print[];
   sighting: Sighting & Readonly<{ startedAt: number; endedAt: number }>;
 }>;
@@ -132,10 +140,11 @@ function openRuns(runs: readonly Print[], { historyKey, order }: Sighting): read
 function isLater(print: Print, sighting: Evidence['sighting'], now: number): boolean {
   const { run, outcome, startedAt } = print;
   const { next, historyKey } = sighting;
-  // A history names only a run that is on record. For any other witness, only an upload's name is unique.
+  // A history gives the next file's name only if that run is on record. For any other witness, only the name
+  // of an upload is unique enough to match.
   const file = historyKey ? fileOf(print) : print.attempt?.fileName;
   if (next?.runId ? runIdOf(print) === next.runId : file === (next?.file ?? '')) return true;
-  // A result that is found after a gap is recorded before the earlier runs of that gap.
+  // After a gap, the result on the screen is recorded first, although the gap's other runs came before it.
   if (sighting.newest === false && run?.seen === 'result') return true;
   return startedAt > sighting.startedAt && startedAt <= now && (!sighting.newest || outcome === 'running');
 }
@@ -148,7 +157,8 @@ function matchById({ candidates, sighting: { print, historyKey, runId } }: Evide
 }
 
 /**
- * Matches a run that is under way. It may be a print that a person records by hand, or one that was given up for lost.
+ * Matches a run that is under way. It may be a print that a person is recording by hand, or one that
+ * PrintRaft had written off as lost.
  */
 function matchRunning(evidence: Evidence, { owedFiles, history, shown }: Connection): Print | undefined {
   const { file, startedAt } = evidence.sighting;
@@ -159,10 +169,11 @@ function matchRunning(evidence: Evidence, { owedFiles, history, shown }: Connect
     // The report of a start may arrive after that of the end.
     const isKnown = print === known || print.startedAt === startedAt;
     if (attempt === null) return isKnown && (outcome === 'unknown' || startedAt < (endedAt ?? 0) - 1_000);
-    // No owner has looked for the file of an earlier connection's attempt, but its run must have been under way when
-    // this connection began.
+    // If the attempt was made over an earlier connection, no owner has checked whether its file was used. It
+    // can only be this run if the run was under way when the current connection began.
     const isEarlier = print.startedAt <= history.since && (shown === null || startedAt < history.since);
-    // Once the printer has reported an upload's end, or the owner has found its file unused, this is a reprint.
+    // If the printer has reported the upload's end, or the owner has found its file unused, this run is a
+    // reprint and not that attempt.
     const mayGoOn = print === known || owedFiles.includes(attempt.fileName) || isEarlier;
     return file !== null && attempt.reason !== null && !run?.recordedAt && mayGoOn;
   });
@@ -176,19 +187,20 @@ function matchShownResult(
   if (sighting.seen !== 'result' || sighting.file === null) return undefined;
   const print = candidates.findLast((candidate) => fileOf(candidate) === sighting.file);
   if (print === undefined) return undefined;
-  // Another workstation may report an upload's result late. No other run has an upload's name.
+  // Another workstation may report an upload's result late. An upload's name is unique, so the name is
+  // enough.
   if (connection === undefined && print.attempt !== null) return print;
   const shown = connection?.shown ?? null;
   const isReplaced = (shown === 'nothing' && !sighting.runId) || isReprintOf(shown, sighting);
   if (isReplaced && hasResult(print)) return undefined;
-  // A witness with a slow clock may have dated the newest run before another.
+  // Ids are checked too, since a witness with a slow clock may have dated the newest run before an older one.
   const isNewest = runs.every(({ id }) => byId(id, print.id) <= 0);
   return print.endedAt === null || isNewest || isLastRun(runs, print) ? print : undefined;
 }
 
 /**
- * Whether the print had begun when the sighted run ended. A start that is dated after the print's end was recorded
- * comes from a clock that was ahead, so the earlier time counts.
+ * Whether the print had begun when the sighted run ended. If the print's start is later than the time at
+ * which its end was recorded, a clock was ahead, and the earlier time is used.
  */
 const hasBegun = ({ run, startedAt }: Print, { endedAt }: Evidence['sighting']) =>
   run?.seen === 'result' || endedAt > Math.min(startedAt, run?.recordedAt ?? Infinity);
@@ -203,8 +215,8 @@ function nearest(prints: readonly Print[], at: number): Print | undefined {
 }
 
 /**
- * Matches a run that a workstation saw while it was cut off. Its clock may be wrong, but it has counted each file's
- * runs: its second run of clip.gcode is the second on record since.
+ * Matches a run that a workstation saw while it was cut off from the shop. Its clock may be wrong, but it has
+ * counted each file's runs: its second run of clip.gcode matches the second that was recorded since.
  */
 function matchWitnessed({ runs, candidates, open, sighting }: Evidence): Print | undefined {
   const { file, order, previous, endedAt } = sighting;
@@ -221,11 +233,12 @@ function matchWitnessed({ runs, candidates, open, sighting }: Evidence): Print |
   );
   const next = runsOfFile.slice(accountedFor.length).find((print) => candidates.includes(print));
   if (found !== undefined || next === undefined) return found;
-  // One of the clocks was wrong if the printer was busy with another print at that time.
+  // If the printer was busy with another print at the sighted time, one of the clocks was wrong.
   const isMisdated = runs.some(
     (run) => run !== next && run.startedAt < endedAt && endedAt < (run.endedAt ?? 0),
   );
-  // A printer with ids lists every run, so the witness's cannot be missing before a listed one.
+  // A printer with run ids lists every run in its history, so the witness's run cannot be an unrecorded one
+  // before a listed run.
   const isCertain = next.attempt !== null || Boolean(next.run?.historyKey && sighting.runId);
   return isCertain || isMisdated || hasBegun(next, { ...sighting, endedAt: endedAt + CLOCK_TOLERANCE_MS })
     ? next
@@ -242,7 +255,8 @@ function matchHistoryEntry({ candidates, open, sighting }: Evidence): Print | un
     if (fileOf(print) === null) return overlaps(print, sighting);
     if (print.endedAt === null)
       return print.attempt !== null || endedAt > print.startedAt + HISTORY_TOLERANCE_MS;
-    // If the run was in fact interrupted and repeated so soon, little is lost by counting it once.
+    // The entry is taken to be this print's. If the run was in fact interrupted and restarted within minutes,
+    // little is lost by counting it once.
     if (print.outcome === 'unknown' && Math.abs(startedAt - print.startedAt) <= CLOCK_TOLERANCE_MS)
       return true;
     const recordedAt = print.run?.recordedAt ?? print.endedAt;
@@ -251,11 +265,12 @@ function matchHistoryEntry({ candidates, open, sighting }: Evidence): Print | un
   const awaitsEntry = (print: Print) =>
     hasResult(print)
       ? open.includes(print) && Boolean(outcome) && (print.outcome === 'done') === (outcome === 'done')
-      : // A printer that has ids or lists interruptions lists every run, so its first entry for an upload is that upload's.
+      : // A printer that has run ids, or that lists interrupted runs, lists every run. So its first entry with an upload's name is that upload's.
         print.attempt?.reason?.code === 'endUnseen' &&
         Boolean(runId ?? print.attempt.runId ?? outcome === null);
   const fitting = candidates.filter(fits);
-  // An outside run that is under way comes after any that still lacks its entry.
+  // A run from outside PrintRaft that is still under way is the last choice, since it came after any run that
+  // still lacks its entry.
   const earlier = fitting.filter((print) => print.endedAt !== null || print.attempt !== null);
   return (
     nearest(earlier, endedAt) ??

@@ -11,7 +11,10 @@ import type { Row } from './schema.ts';
 
 const MAX_GAP_MS = 365 * DAY_MS;
 
-/** Marks every spool that has been in the printer since it was last read. `from` and `to` are epoch ms, and are only shown. */
+/**
+ * Records a gap for a printer, and for every spool that has been in it since it was last read. `from` and
+ * `to` are epoch ms, and are only for display.
+ */
 export const enterGap = command(
   { permission: null },
   z.object({ printer: Id, generation: Count, from: z.number(), to: z.number() }),

@@ -10,14 +10,14 @@ import type { Id, OptionalId } from '../text.ts';
 import { type Journal, type Ledger, MAX_ROWS, type Row, type RunRow, type WeightDoubt } from './schema.ts';
 import { openingLedger, statementOf } from './statement.ts';
 
-/** Takes a position after all others. */
+/** Returns the next position, which comes after every existing row of the shop. */
 export function nextPosition(draft: Draft): number {
   const position = draft.get('counters', 'position')?.next ?? 1;
   draft.put('counters', { id: 'position', next: position + 1 });
   return position;
 }
 
-/** The id and place of a row for something that happens now. */
+/** The id, position and time of a row for something that happens now. */
 export function newRow(draft: Draft, printer: Id | null, spool: Id | null) {
   const position = nextPosition(draft);
   return { id: String(position), position, at: draft.at, printer, spool };
@@ -65,7 +65,10 @@ export function putRow(draft: Draft, row: Row): void {
   if (ledger !== undefined) putLedger(draft, { ...ledger, rows: withRow(ledger.rows, row) });
 }
 
-/** Corrects what a spool held before its first row. That is no weighing, so the doubts about its weight stay. */
+/**
+ * Corrects what a spool held before its first row. This is not a weighing, so any doubts about its weight
+ * remain.
+ */
 export function shiftOpening(draft: Draft, spool: Id, byMg: number): void {
   const ledger = ledgerOf(draft, spool);
   if (ledger && byMg !== 0) putLedger(draft, { ...ledger, openingMg: ledger.openingMg + byMg });
@@ -86,7 +89,10 @@ function putLedger(draft: Draft, ledger: Ledger): void {
     edit(draft, 'spools', spool.id, { remainingMg, weighedAt, weightDoubts, spoolman });
 }
 
-/** Call after each command. It drops the oldest rows, and carries a ledger's into its opening balance. */
+/**
+ * Drops the oldest rows of journals and ledgers that are too long. A ledger's dropped rows go into its
+ * opening balance. Call this after each command.
+ */
 export function trimJournals(draft: Draft): void {
   for (const { table, id } of [...draft.touched()]) {
     const journal = table === 'journals' ? draft.get(table, id) : undefined;
@@ -114,7 +120,10 @@ export const lastRow = (rows: readonly Row[] = []): Row | undefined =>
 /** Reports of use that are less than this far apart share one row. */
 export const PAUSE_MS = 10 * MINUTE_MS;
 
-/** Deducts reported use, or puts it back if `mg` is negative. With a `doubt`, it marks the spool. */
+/**
+ * Deducts reported use from a spool, or puts it back if `mg` is negative. A `doubt` marks the spool's weight
+ * as uncertain.
+ */
 export function addUse(draft: Draft, spool: Id, mg: number, doubt?: WeightDoubt): void {
   if (mg === 0 && doubt === undefined) return;
   const last = lastRow(ledgerOf(draft, spool)?.rows);

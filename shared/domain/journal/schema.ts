@@ -12,13 +12,15 @@ export const MAX_ROWS = 100;
 
 const Base = z.strictObject({
   id: z.string(),
-  /** Orders the rows of the whole shop. It is a counter, so no clock has a say in it. */
+  /**
+   * The row's place among all rows of the shop. It comes from a counter, so it does not depend on any clock.
+   */
   position: z.number(),
   /** Epoch ms. */
   at: z.number(),
   printer: z.string().nullable(),
   spool: z.string().nullable(),
-  /** The activity whose undo reverses the last change that a person made to the row. */
+  /** The activity of the last change that a person made to the row, so that an undo can find the row. */
   activity: z.string().optional(),
 });
 
@@ -27,16 +29,16 @@ export const WeightDoubt = z.enum(['unwatched', 'estimated', 'spool', 'reported'
 export type WeightDoubt = z.output<typeof WeightDoubt>;
 
 /**
- * The print with this `id`. Its position is where it ended, and while it runs it is the last row. In a ledger, `mg` is
- * what it took from that spool.
+ * A row for the print with this `id`. Its position is that of the print's end, and while the print runs it is
+ * the last row. In a ledger, `mg` is what the print took from that spool.
  */
 const Run = Base.extend({
   kind: z.literal('run'),
   mg: Count,
   isRunning: z.boolean(),
-  /** A position after which it is known to have begun. */
+  /** A position after which the run is known to have begun. */
   from: z.number(),
-  /** Orders a printer's runs. Only in a journal. */
+  /** Sorts a printer's runs by their start. Only in a journal. */
   start: z.number().optional(),
   /** Only in a ledger. */
   doubt: WeightDoubt.optional(),
@@ -47,23 +49,29 @@ const Move = Base.extend({
   slot: Count,
   /** False if the printer had already shown a change, so that the spool may have moved at any earlier time. */
   isTimed: z.boolean(),
-  /** For a row that a person has dated: the place that an undo restores. */
+  /** If a person has backdated the row: its original position and time, which an undo restores. */
   recorded: Base.pick({ position: true, at: true }).optional(),
 });
 
-/** A guess at how much of a running print a weighing includes. */
+/** An estimate of how much a running print had already used when its spool was weighed. */
 const Share = z.strictObject({ print: z.string(), mg: Count });
 export type Share = Readonly<z.output<typeof Share>>;
 
 const Weighing = Base.extend({
   kind: z.literal('weigh'),
-  /** The filament that was left. A Spoolman client may say that more was used than the spool held. */
+  /**
+   * The filament that was left. It can be negative, since a Spoolman client may say that more was used than
+   * the spool held.
+   */
   mg: z.int(),
   includes: z.array(Share).readonly(),
   isVoid: z.boolean(),
 });
 
-/** `mg` is what Spoolman clients have deducted. It is negative if they have put some back, and 0 for a mere `doubt`. */
+/**
+ * Use that Spoolman clients have reported. `mg` is negative if they have put some back, and 0 if the row only
+ * records a `doubt`.
+ */
 const Use = Base.extend({ kind: z.literal('use'), mg: z.int(), doubt: WeightDoubt.optional() });
 
 /** A time after the position `from` in which the printer was not watched, and may have printed without a record. */
@@ -81,18 +89,21 @@ export const MAX_COUNTED_FILES = 200;
 export const FileCount = z.strictObject({ file: reportedText(), successes: Count });
 export type FileCount = Readonly<z.output<typeof FileCount>>;
 
-/** `id` is the printer's. */
+/** A printer's journal. `id` is the printer's. */
 export const journalFields = {
   id: managed(z.string()),
   rows: managed(z.array(Row).readonly()),
   /** The owner has recorded every run and gap that began before this position. */
   readUpTo: managed(z.number()),
-  /** As of the recorded entries, newest first. Unless the list is full, any other file has a count of 0. */
+  /**
+   * The printer's counts as of the last recorded history entry, newest first. Unless the list is full, any
+   * other file has a count of 0.
+   */
   counts: managed(z.array(FileCount).readonly().nullable()),
 };
 export type Journal = RecordOf<typeof journalFields>;
 
-/** `id` is the spool's. A spool gets its ledger with its first row. */
+/** A spool's ledger, which is created with its first row. `id` is the spool's. */
 export const ledgerFields = {
   id: managed(z.string()),
   /** The balance before the first row, its doubts, and the last weighing that led to it. */

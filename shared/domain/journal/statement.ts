@@ -1,4 +1,7 @@
-/** Reads journals and ledgers. A spool's weight is its last weighing, less what was fed after it. Pure. */
+/**
+ * Reads journals and ledgers, without changing them. A spool's weight is its last weighing, less what was
+ * used after that.
+ */
 import type { Spool } from '../model.ts';
 import { balanceOf } from '../spools/schema.ts';
 import { type Journal, type Ledger, type Row, type RunRow, WeightDoubt } from './schema.ts';
@@ -30,7 +33,7 @@ export function mgAfter(weighing: LastWeighing, row: RunRow): number {
   return !row.isRunning && row.at <= weighing.at ? 0 : row.mg;
 }
 
-/** The doubts that a row casts on the balance since a weighing. They never depend on a clock. */
+/** The doubts that a row raises about the balance since a weighing. They never depend on a clock. */
 function doubtsOf(row: Row, weighing: LastWeighing): WeightDoubt[] {
   if (row.kind === 'use') return row.doubt ? [row.doubt] : [];
   if (row.kind !== 'run' && row.kind !== 'gap') return [];
@@ -40,7 +43,10 @@ function doubtsOf(row: Row, weighing: LastWeighing): WeightDoubt[] {
   return row.doubt ? [row.doubt, ...order] : row.mg > 0 ? order : [];
 }
 
-/** @param count how many of the rows to add up */
+/**
+ * Adds up a ledger.
+ * @param count how many of its rows to add up
+ */
 export function statementOf(ledger: Ledger, count = ledger.rows.length): Statement {
   let { openingMg: balanceMg, openingWeighing: weighing } = ledger;
   const doubts = new Set(ledger.openingDoubts);
@@ -77,7 +83,10 @@ export function unreadUpTo(journal: Journal | undefined): number | null {
   return journal && last && last.position > journal.readUpTo ? last.position : null;
 }
 
-/** Whether a row is a load that was taken back before anything was printed, as a mistaken one is. */
+/**
+ * Whether a row is a load that was undone by an unload before anything was printed, as happens after a
+ * mistake.
+ */
 export function isTakenBack(rows: readonly Row[], load: Row): boolean {
   const later = load.kind === 'load' ? rows.slice(rows.indexOf(load)) : [];
   const unload = later.find(({ kind, spool }) => kind === 'unload' && spool === load.spool);

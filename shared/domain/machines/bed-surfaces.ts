@@ -32,7 +32,7 @@ const SURFACES: readonly (readonly [surface: string, ...patterns: RegExp[]])[] =
   ['smooth', /smooth|glatt|\bhot\b|high ?temp|hochtemp/],
 ];
 
-/** Words that tell no surface from another. */
+/** Words that do not help to tell surfaces apart. */
 const FILLERS =
   /\b(?:(?:build|druck|bau)?(?:plate|platte|bed|bett)|build|sheet|(?:spring )?steel|federstahl(?:blech|platte)?|flex(?:ible)?|magneti(?:c|sch)|default|customi[sz]ed|standard|stock|original|any|unknown|bambu(?: ?lab)?|prusa)\b/g;
 

@@ -27,7 +27,7 @@ export const COMMON_MODELS = {
   Voron: ['0.2', '2.4', 'Trident'],
 };
 
-/** A printer must have a model, so this stands in until a person says which it is. */
+/** A printer must have a model, so this is the placeholder until a person says which it is. */
 export const UNKNOWN_MODEL = 'Unknown';
 
 /** Splits a name such as `Voron 2.4 350` or `MK4S`. The maker is empty if the name does not tell it. */

@@ -29,6 +29,7 @@ export const isAutomatic = (printer: Printer): boolean =>
 export type Unconfirmed = NonNullable<Confirmation['voided']> | 'missing';
 
 /**
+ * The state of a printer's plate, if it is not `free`:
  * - `occupied`: something has run since the plate was cleared.
  * - `inUse`: a print has been given the printer.
  * - `Unconfirmed`: nothing is known to have run, but a run could have gone unnoticed.

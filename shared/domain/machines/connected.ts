@@ -1,4 +1,4 @@
-/** Reads and edits the records of a printer's connection and plate, for the handlers of higher features. */
+/** Reads and edits the records of a printer's connection and plate, for the handlers of other features. */
 import { distinct } from '../../lib/arrays.ts';
 import type { Confirmation } from '../dispatch/schema.ts';
 import { edit, NO_PARAMS, refuse } from '../handler.ts';
@@ -36,22 +36,24 @@ export function editConfirmation(draft: Draft, id: Id, fields: Partial<Confirmat
 }
 
 /**
- * Accepts the printer's heaters as they are now, so that they do not block an automatic start. The rules cannot see a
- * printer, so this asks its owner for a reading. After a confirmation, the owner also closes a prompt that is showing.
- * After a change of `speed`, it waits for the print to end, and also puts the speed back.
+ * Accepts the printer's heaters as they are now, so that they do not block an automatic start. `apply` cannot
+ * read a printer, so this sets `due`, which asks the printer's owner for a reading. After a plate
+ * confirmation, the owner also closes any prompt on the printer. After a change of `speed`, the owner waits
+ * for the print to end, and then resets the speed.
  */
 export function renewConsent(draft: Draft, id: Id, after: Consent['due'][number]): void {
   const { exceededBy, ...consent } = draft.get('printers', id)?.connection?.consent ?? NO_CONSENT;
   const due = distinct([...consent.due, after]);
-  // Whoever changes the speed has not looked at the plate.
+  // Changing the speed does not show that anyone has looked at the printer, so an unexpected heater still
+  // counts.
   editConnection(draft, id, {
     consent: { ...consent, due, ...(after === 'speed' && exceededBy && { exceededBy }) },
   });
 }
 
 /**
- * Resets the printer's count of failures if its last print was done. Call it when the plate is cleared: until then,
- * that print may still be rejected.
+ * Resets the printer's count of failures if its last print succeeded. Call this when the plate is cleared,
+ * since until then that print may still be rejected.
  */
 export function resetFailuresIfDone(draft: Draft, { id, state, connection }: Printer): void {
   if (state !== NEEDS_CLEARING || !connection?.lastPrint) return;

@@ -10,7 +10,7 @@ const MAKERS =
   /\b(anker|anycubic|artillery|bambu|creality|elegoo|flashforge|flsun|flying ?bear|geeetech|jgaurora|lulzbot|prusa|qidi|raise|rat ?rig|snapmaker|sovol|ultimaker|voron)(?: ?(?:3d|design|labs?|make|research|tech|technology))?(?![a-z])/g;
 /** Remarks, as in `MK4 (left)` or `Mini 2 | SE`. The brackets in `K1 (Max)` hold part of the model. */
 const REMARKS = /\((?!(?:mini|pro|plus|max|neo|[sk]e|[sv]\d)\))[^)]*\)|#\d+|\|.*/g;
-/** `0.4 nozzle`, `HF0.4`, `0,6 mm`. A Voron 0.2 is no nozzle size. */
+/** A nozzle size, such as `0.4 nozzle`, `HF0.4` or `0,6 mm`. The 0.2 of a Voron 0.2 is not one. */
 const NOZZLE =
   /(?:hf)?\d[.,]\d+ ?(?:(?:mm ?)?(?:nozzle|düse)|mm\b)|(?<!voron.*|^)(?:\bhf|(?<=[ _]))0[.,]\d+/g;
 /** Filament changers. A `+` before one means "and", but the Plus in `K2 Plus CFS` belongs to the model. */
@@ -64,7 +64,10 @@ const KIT_SERIES: readonly (readonly [maker: string, pattern: RegExp, key: strin
   ['ratrig', /^vc(?:ore)?(\d)\d?(?:(?:core)?xy|(hy)(?:brid)?|(idex.*))?$/, 'vcore$1$2$3'],
 ];
 
-/** The makers of profile ids that name none, and that another maker's model could be mistaken for. */
+/**
+ * The makers to assume for profile ids that name none, where the id could be mistaken for another maker's
+ * model.
+ */
 const IMPLIED_MAKERS = [
   ['prusa', /^(?:mini|xl\d?)(?:is)?$/],
   ['voron', /^(?:v[02t]_\d{3}|vs_mk52)$/],
@@ -72,9 +75,10 @@ const IMPLIED_MAKERS = [
 ] as const;
 
 /**
- * Different models that print each other's files, by `compatible_machine` in Bambu Studio's printer definitions and
- * the compatibility groups in Prusa's firmware. An MK4S needs a compatibility mode for an MK4's file, so it is left out.
- * Creality's families have one build volume and one kind of extruder, and Cura has no profile for some of their members.
+ * Different models that print each other's files, by `compatible_machine` in Bambu Studio's printer
+ * definitions and the compatibility groups in Prusa's firmware. An MK4S needs a compatibility mode for an
+ * MK4's file, so it is left out. The models in each Creality group share a build volume and a kind of
+ * extruder, and Cura has no profile for some of their members.
  */
 const COMPATIBLE = [
   { maker: 'bambu', keys: ['x1', 'x1c', 'x1e', 'p1p', 'p1s'] },
@@ -87,7 +91,7 @@ const COMPATIBLE = [
   { maker: 'creality', keys: ['cr10', 'cr10s', 'cr10v2'] },
 ];
 
-/** All but `key` are undefined if the name does not state them. */
+/** A parsed model name. Every field but `key` is undefined if the name does not state it. */
 type Model = Readonly<Record<'maker' | 'size' | 'firmware', string | undefined> & { key: string }>;
 
 const modelOf = memoize((name): Model => {
@@ -189,7 +193,10 @@ type Machine = Readonly<{ maker: string; model: string }>;
 /** A printer's model as people say it. A Voron's `2.4` needs its maker. */
 export const ownModelName = ({ maker, model }: Machine) => (/^\d/.test(model) ? `${maker} ${model}` : model);
 
-/** What to call the model that a file is sliced for, preferably as one of `printers` calls itself. */
+/**
+ * What to call the model that a file is sliced for. If one of `printers` is that model, its own spelling is
+ * used.
+ */
 export function modelName(slicedFor: string, printers: readonly Machine[]): string {
   const printerOfModel = printers.find(
     (printer) => matchModel(slicedFor, { ...printer, slicerModels: [] }) === 'same',

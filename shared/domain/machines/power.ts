@@ -11,7 +11,7 @@ export const plugOf = ({ connection }: Pick<Printer, 'connection'>): Plug | null
 export const shutdownOf = (printer: Pick<Printer, 'connection'>): Shutdown | null =>
   plugOf(printer)?.shutdown ?? null;
 
-/** The record as it would be if the printer were up. */
+/** The printer's record as it would be if the printer were switched on and ready. */
 export function asIfOn(printer: Printer): Printer {
   const { connection } = printer;
   return connection?.plug?.shutdown
@@ -20,8 +20,9 @@ export function asIfOn(printer: Printer): Printer {
 }
 
 /**
- * Whether a printer is not up, but will be if a job needs it: PrintRaft switched it off for being idle, or it is being
- * switched on. Holds, maintenance and the plate are `printerBlock`'s concern, with `asIfOn`.
+ * Whether a printer is not ready, but will be if a job needs it: PrintRaft switched it off for being idle, or
+ * it is being switched on. This ignores faults, maintenance and the plate. To check those, call
+ * `printerBlock` with `asIfOn`.
  */
 export function isOnStandby(printer: Printer, status: PlugStatus | undefined): boolean {
   const shutdown = shutdownOf(printer);
@@ -29,7 +30,7 @@ export function isOnStandby(printer: Printer, status: PlugStatus | undefined): b
   return shutdown.by === 'auto' || shutdown.phase === 'switchingOn';
 }
 
-/** Whether the plug shows that a printer cannot have printed, although the printer itself is silent. */
+/** Whether the plug shows that a printer cannot have printed, although the printer itself does not answer. */
 export function isSeenOff(printer: Printer, status: PlugStatus | undefined): boolean {
   const phase = shutdownOf(printer)?.phase;
   const on = status?.plug?.on ?? null;
@@ -44,8 +45,8 @@ export const mustStayOn = ({ print, connection }: Printer): boolean =>
   print !== null || Boolean(connection?.external ?? connection?.preheat ?? connection?.identityInDoubt);
 
 /**
- * Whether a fault may only be the host's complaint about a board without power. Such a fault holds the printer only if it
- * is still reported once the printer is up.
+ * Whether a fault may only mean that the printer's host has lost contact with a board that is switched off.
+ * Such a fault holds the printer only if it is still reported once the printer is on again.
  */
 export const isDueToShutdown = (printer: Printer, { kind }: PrinterFault): boolean =>
   shutdownOf(printer) !== null && kind !== 'temperature' && kind !== 'emergencyStop';

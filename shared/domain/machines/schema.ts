@@ -1,7 +1,10 @@
 /** What a printer reports about its equipment. Null means "not reported". */
 import { z } from 'zod';
 
-/** A printer whose bed must be cleared before its next print has this state, blocker and kind of task. */
+/**
+ * The name of the state, the blocker and the item on Today for a printer whose bed must be cleared before its
+ * next print.
+ */
 export const NEEDS_CLEARING = 'plate' as const;
 
 /** Text from a printer. Lone surrogates are replaced, because they would not survive the log's UTF-8. */
@@ -42,7 +45,10 @@ export type TrayFacts = z.output<typeof TrayFacts>;
 
 export const UnknownPart = z.enum(['model', 'changer']);
 
-/** The facts that change only when someone works on the printer. The owner commits them once they have settled. */
+/**
+ * The facts that change only when someone works on the printer. The owner records them once they have stopped
+ * changing.
+ */
 export const Machine = z.object({
   nozzles: z.array(Nozzle).max(16).meta({
     description: 'One for each extruder, in the printer’s order, and those that it can take from a rack.',

@@ -1,4 +1,7 @@
-/** Compares the model, nozzle and format that a file was sliced for with a printer's. What either leaves unstated fits. */
+/**
+ * Compares the model, nozzle and format that a file was sliced for with a printer's. A value that either side
+ * does not state counts as fitting.
+ */
 import { matchModel } from './models.ts';
 import type { Printer } from '../printers/schema.ts';
 import type { FileMetadata } from '../files/schema.ts';
@@ -15,7 +18,10 @@ const PENALTY = { same: 0, accepted: 1, nozzle: 2, other: 4 };
 
 type Setup = Pick<FileMetadata, 'printerModel' | 'nozzleUm'>;
 
-/** Ranks a part's plates for a printer, lowest first. Any of its nozzles counts, since the tools are not known yet. */
+/**
+ * Ranks a part's plates for a printer, lowest first. Any of the printer's nozzles counts, since it is not yet
+ * known which the plate will use.
+ */
 export function filePenalty({ printerModel, nozzleUm }: Setup, printer: Printer): number {
   const reported = printer.connection?.machine.nozzles.flatMap(({ diameterUm }) => diameterUm ?? []) ?? [];
   const hasNozzle = fitsNozzle(nozzleUm, reported.length > 0 ? reported : printer.nozzlesUm);
