@@ -63,11 +63,11 @@ export type Archive<T> = Readonly<{
   length: number;
   has: (id: Id) => boolean;
   get: (id: Id) => T | undefined;
-  /** Where the latest version is. Unlike `get`, it unpacks no record. */
+  /** The position of a record's latest version. Unlike `get`, this unpacks no record. */
   positionOf: (id: Id) => number | undefined;
   /** The records of which any version has had this key among its `archiveKeysOf`. */
   find: (key: string) => Iterable<Id>;
-  /** @param position 0-based, less than `length` */
+  /** The record at a position, from 0 to `length` - 1. */
   at: (position: number) => T | undefined;
   /** Returns the raw block of records just before position `end` (> 0). Only for archives stored as text. */
   rawBlockBefore?: (end: number) => RawBlock;
@@ -81,7 +81,7 @@ export type RawBlock = Readonly<{
 
 /** Secondary indexes. They are derived from the tables and are not part of the replicated state. */
 export type Indexes = Readonly<{
-  /** @param product a `productKey` */
+  /** The filaments with this `productKey`. */
   filamentsByProduct: (product: string) => Iterable<Id>;
   openJobs: () => Iterable<Id>;
   /** The jobs for which `needsAllocation` holds. */
@@ -89,15 +89,18 @@ export type Indexes = Readonly<{
   /** The number of finished jobs or closed orders in the live table. */
   finishedCount: (table: FinishingTable) => number;
   oldestFinished: (table: FinishingTable, count: number) => readonly Id[];
-  /** @param job null for the prints without one */
+  /** A job's prints. Null gives the prints that have no job. */
   printsOf: (job: Id | null) => Iterable<Id>;
   /** The running prints that use a spool. */
   runningPrintsOf: (spool: Id) => Iterable<Id>;
-  /** @param key from `state/keys.ts` */
+  /** The records with a key from `state/keys.ts`. */
   find: (table: KeyedTable, key: string) => Iterable<Id>;
 }>;
 
-/** Records by id. Any `Map` is one, since a map finds nothing under a key that it does not have. */
+/**
+ * Records by id. Any `Map` qualifies. The type only adds that a null or undefined id can be looked up, and
+ * finds nothing.
+ */
 export interface Table<T> extends ReadonlyMap<Id, T> {
   get(id: OptionalId): T | undefined;
   has(id: OptionalId): boolean;

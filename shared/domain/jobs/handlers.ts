@@ -49,8 +49,7 @@ import { markQueued } from '../files/handlers.ts';
 const FIRST_RANK = 2 ** 42;
 /** Gives each job in a batch its own rank. Must exceed `MAX_BATCH`. */
 const RANKS_PER_ENTRY = 1_024;
-const newRank = ({ index, position: position = 0 }: Meta) =>
-  FIRST_RANK + index + position / RANKS_PER_ENTRY;
+const newRank = ({ index, position = 0 }: Meta) => FIRST_RANK + index + position / RANKS_PER_ENTRY;
 
 type JobInputs = Omit<NewRecord<typeof jobViewFields>, 'id' | 'createdAt' | 'rank'>;
 

@@ -29,24 +29,33 @@ export type SlotState = Readonly<{
   label: string;
   tray: TrayFacts | undefined;
   linked: SpoolWithFilament | undefined;
-  /** Whether the linked spool may not be what the slot holds. If so, it is neither dispatched on nor charged. */
+  /**
+   * Whether the linked spool may not be what the slot holds. If so, nothing starts on it automatically, and
+   * no filament is deducted from it.
+   */
   inDoubt: boolean;
-  /** The printer says that there is no filament, or that the slot's unit is gone. */
+  /**
+   * The printer says that there is no filament, or that the slot's unit, such as an AMS, is no longer
+   * connected.
+   */
   empty: boolean;
   /**
-   * The slot's filament: the linked spool's or a person's word, or the printer's report if there is neither or it
-   * contradicts them. Null if nothing is known.
+   * The slot's filament, from the linked spool or from what a person has entered. If there is neither, or the
+   * printer's report contradicts them, it is that report. Null if nothing is known.
    */
   content: Content | null;
-  /** Whether `content` is a person's word. */
+  /** Whether a person has entered `content`. */
   isStated: boolean;
-  /** `content`, if the slot has no spool and its material and colour can be trusted. Its weight is not known. */
+  /**
+   * `content` as a filament, if the slot has no linked spool and its material and colour can be trusted. Its
+   * weight is not known.
+   */
   unrecorded: Filament | undefined;
 }>;
 
 const BLANK_FILAMENT = newRecord(filamentFields, { id: '', material: '', colour: '', createdAt: 0 });
 
-/** A filament that is in no record, for the rules that compare filaments. */
+/** A stand-in `Filament` without a record, so that the rules that compare filaments can use it. */
 export const describedAs = (material: string, colour: string): Filament => ({
   ...BLANK_FILAMENT,
   material,
@@ -70,14 +79,17 @@ export function reportedContent(tray: TrayFacts | undefined): Content | null {
   return material === null && hex === null ? null : { material, colour: hex, hex };
 }
 
-/** The screen's colours that a person might choose for this one: the nearest, and any that are nearly as close. */
+/**
+ * The colours on a printer's screen that a person might pick for this hex value: the nearest, and any that
+ * are nearly as close.
+ */
 const choicesFor = memoize((hex) => {
   const distances = SCREEN_COLOURS.map((choice) => difference(toOklab(choice), toOklab(hex)));
   const limit = 1.25 * Math.min(...distances);
   return SCREEN_COLOURS.filter((_, index) => (distances[index] ?? Infinity) <= limit);
 });
 
-/** Whether a printer may describe the filament by this colour. */
+/** Whether a printer might report this colour for the filament. */
 function mayLookLike(reported: string, filament: Filament): boolean {
   const { colour, moreHexes } = filament;
   const filamentHex = filament.hex ?? colourHex(colour);
@@ -148,8 +160,8 @@ export const hasGoneBlank = (before: TrayFacts | undefined, tray: TrayFacts): bo
   reportedContent(tray) === null;
 
 /**
- * What a person has said that a slot holds. Undefined once its tray has been emptied, or refilled with something else,
- * since the report `before`.
+ * What a person has said that a slot holds. Undefined if its tray has been emptied, or refilled with
+ * something else, since the report `before`.
  */
 export function statedIn(
   { stated }: Printer,
@@ -168,7 +180,10 @@ export function statedIn(
   return isOther ? undefined : filament;
 }
 
-/** Whether a tray has this spool's tag. A changer's Spoolman may be another server, whose ids mean other spools. */
+/**
+ * Whether a tray has this spool's tag. A Spoolman id counts only if the filament agrees too, since the
+ * changer may use another Spoolman server, whose ids mean other spools.
+ */
 export const hasTagOf = (tray: TrayFacts, { spool, filament }: SpoolWithFilament): boolean =>
   tray.tag === spool.tag || (tray.tag === `spoolman:${spool.spoolman.id}` && !contradicts(tray, filament));
 
@@ -193,14 +208,16 @@ export function slotStates(
     const linked = find(printer.loaded[index] ?? '');
     const committed = printer.connection?.machine.trays.find((candidate) => candidate.slot === slot);
     const stated = linked ? undefined : statedIn(printer, slot, committed, tray);
-    // A spool holder's sensor may sit behind the extruder.
+    // A spool holder's sensor may sit behind the extruder and miss loaded filament, so a person's word
+    // overrules it.
     const empty = tray === undefined ? trays.length > 0 : tray.loaded === false && !(tray.external && stated);
     const isContradicted =
       linked !== undefined &&
       (tray === undefined ? empty : disagrees(tray, linked) || hasGoneBlank(committed, tray));
     const known = isContradicted || (empty && !linked) ? undefined : (linked?.filament ?? stated);
     const content = known ? contentOf(known) : reportedContent(tray);
-    // A tray goes on describing a spool that was unloaded in the records.
+    // The tray's report is ignored after its spool was unloaded in the records (`vacated`), because the tray
+    // keeps describing that spool.
     const isReported =
       !printer.loaded[index] &&
       !isIdleHolder(tray, trays) &&
@@ -251,8 +268,8 @@ export function uncountedIn(slot: SlotState, slots: readonly SlotState[]): Conte
 }
 
 /**
- * Whether a tray is a spool holder that may well be empty. A holder beside other slots goes on reporting the last
- * filament that was entered.
+ * Whether a tray is an external spool holder that may well be empty. On a printer with other slots, a holder
+ * keeps reporting the last filament that was entered.
  */
 export const isIdleHolder = (tray: TrayFacts | undefined, slots: readonly unknown[]): boolean =>
   tray?.external === true && tray.loaded !== true && slots.length > 1;

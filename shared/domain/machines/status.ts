@@ -1,7 +1,10 @@
 /** Reads a printer's live status. */
 import type { CameraFinding, Machine, PrinterFault, TrayFacts } from './schema.ts';
 
-/** The faults that hold a printer: those of a heater or the firmware, and whatever has halted it. */
+/**
+ * The faults that put a printer on hold until a person releases it: heater and firmware faults, and whichever
+ * fault has halted it.
+ */
 export const latchingFaults = ({ state, faults }: Pick<MachineStatus, 'state' | 'faults'>): PrinterFault[] =>
   faults.filter(
     ({ kind }, index) => kind === 'temperature' || kind === 'firmware' || (state === 'error' && index === 0),
@@ -11,7 +14,7 @@ export const latchingFaults = ({ state, faults }: Pick<MachineStatus, 'state' | 
 export const standingFault = (status: Pick<MachineStatus, 'state' | 'faults'>): PrinterFault | undefined =>
   latchingFaults(status).find(({ past }) => !past);
 
-/** Findings that are about the printer's surroundings, so the print itself may be good. */
+/** Findings that are about the printer's surroundings, and do not mean that the print has failed. */
 const NO_FAILURES: readonly CameraFinding[] = ['objectOnBed', 'pileUp'];
 
 /** What the printer has detected and still reports, if that means that its print may have failed. */
@@ -43,6 +46,9 @@ export function reportedMachine(status: MachineStatus | undefined): Machine | nu
   return { nozzles, trays, toolMapping, ...(unknownPart && { unknownPart }) };
 }
 
-/** The tools whose sensor detects no filament. A sensor that is out of date, or in use by a print, says nothing. */
+/**
+ * The tools whose sensor detects no filament. Sensors are ignored while the status is stale or the printer is
+ * not idle.
+ */
 export const emptyToolsOf = (status: MachineStatus | undefined): readonly number[] =>
   status?.state === 'idle' && !status.stale ? (status.emptyTools ?? []) : [];

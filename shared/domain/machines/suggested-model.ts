@@ -1,4 +1,7 @@
-/** What a sliced file suggests about a printer whose model nobody knows. Only a person's answer makes it a fact. */
+/**
+ * What a sliced file suggests about a printer whose model nobody knows. The model is set only once a person
+ * confirms it.
+ */
 import type { Printer } from '../printers/schema.ts';
 import { COMMON_MODELS, splitModel } from './common-models.ts';
 import { isGenericModel, matchModel, modelName } from './models.ts';
@@ -19,14 +22,16 @@ export function suggestModel(
   if (!isGenericModel(printer.model) || matchModel(slicedFor, printer) !== 'other') return null;
   const { maker, model } = splitModel(modelName(slicedFor, []));
   if (maker !== printer.maker) {
-    // A Bambu Lab printer is always known by its brand, and its G-code suits no other.
+    // A printer of another known maker is ruled out. So is any printer for a Bambu Lab file, since a Bambu
+    // Lab printer always reports its brand.
     if (maker === 'Bambu Lab' || (maker !== '' && printer.maker in COMMON_MODELS)) return null;
     const takers = printers.filter(
       (candidate) =>
         matchModel(slicedFor, candidate) !== 'other' ||
         (isGenericModel(candidate.model) && candidate.maker === maker),
     );
-    // Printers of one model are usually connected in the same way.
+    // If other printers could take the file, this one is suggested only if it is connected like one of them,
+    // as printers of one model usually are.
     const isAlike = ({ connection }: Printer) => connection?.kind === printer.connection?.kind;
     if (takers.length > 0 && !takers.some(isAlike)) return null;
   }

@@ -1,14 +1,20 @@
-/** Whether a task is due is computed from the caller's clock, never stored. */
+/** Works out which maintenance tasks are due. That is computed from the caller's clock, and never stored. */
 import { DAY_MS } from '../../lib/time.ts';
 import type { Printer, Shop } from '../model.ts';
 import { byId } from '../text.ts';
 import type { Task } from './schema.ts';
 
-/** The printer's print time in the task's current interval. Undoing a print can take its total below the start. */
+/**
+ * The printer's print time since the task's interval began. It is never negative, although undoing a print
+ * can lower the printer's total.
+ */
 export const usedSecondsOf = (task: Task, printer: Pick<Printer, 'printedSeconds'> | undefined): number =>
   Math.max(0, (printer?.printedSeconds ?? 0) - task.sinceSeconds);
 
-/** The print hours and days since the interval began, and the larger `fraction` of an interval that they make up. */
+/**
+ * The print hours and days since the interval began. `fraction` is how much of the interval has passed: 50 of
+ * 100 hours and 27 of 30 days give 0.9.
+ */
 export function progressOf(task: Task, printer: Pick<Printer, 'printedSeconds'>, now: number) {
   const hours = usedSecondsOf(task, printer) / 3_600;
   const days = Math.max(0, now - task.sinceAt) / DAY_MS;

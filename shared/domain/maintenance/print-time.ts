@@ -15,8 +15,8 @@ export function updatePrintTime(draft: Draft, before: Print | undefined, after: 
 }
 
 /**
- * Keeps a print that is recorded late out of the maintenance intervals that began after it. If a nozzle was cleaned on
- * Tuesday, importing 5 hours from Monday does not make that due sooner.
+ * Keeps a print that is recorded late out of the maintenance intervals that began after it. If a nozzle was
+ * cleaned on Tuesday, importing 5 hours from Monday does not make the next cleaning due sooner.
  */
 export function skipLaterIntervals(draft: Draft, before: Print | undefined, after: Print): void {
   const seconds = addedSeconds(before, after);

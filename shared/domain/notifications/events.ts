@@ -17,7 +17,10 @@ type Declarations = {
   }>[];
 };
 
-/** The channels' outbox is replicated, so changing these is a change of the rules. */
+/**
+ * `apply` writes these events to the replicated outbox, so changing them changes the rules and needs a new
+ * data format.
+ */
 const RECORD_EVENTS: Declarations = {
   prints: [
     {
@@ -39,7 +42,7 @@ const RECORD_EVENTS: Declarations = {
     },
   ],
   orders: [
-    // A model has no job until it is sliced, and its approval is asked for on the order.
+    // A submitted model has no job until it is sliced, so its order raises this event.
     { type: 'job.pending', when: (order, before) => awaitsSlice(order) && before === undefined },
     // Undoing a delivery also makes an order ready, but only an order that was open is announced.
     {

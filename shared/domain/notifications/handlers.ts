@@ -62,8 +62,8 @@ export const removeChannel = command({ permission: 'settings.manage' }, ById, (d
 });
 
 /**
- * Records a delivery or a failure. The event at `position` leaves the backlog; if nobody got it, it counts as dropped.
- * A report about an earlier destination is refused.
+ * Records a delivery or a failure. The event at `position` leaves the backlog, and counts as dropped if
+ * nobody got it. A report about the channel's previous destination is refused.
  */
 export const reportDelivery = command(
   { permission: null },
@@ -86,8 +86,8 @@ export const reportDelivery = command(
 );
 
 /**
- * Records lasting conditions, and queues the `event` of each new one. An alarm has no event, because it was
- * already sent.
+ * Records ongoing problems, and queues the `event` of each new one. An alarm has no event, because it has
+ * been sent directly.
  */
 export const updateAlerts = command(
   { permission: null },

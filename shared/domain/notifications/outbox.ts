@@ -1,4 +1,4 @@
-/** Queues events in the same log entry as the change that caused them, so that none can be lost in between. */
+/** Queues events in the same log entry as the change that caused them, so that a crash cannot lose one. */
 import { obstacleOf } from '../ejection/rules.ts';
 import type { Job, JobView, Order, Print, Spool } from '../model.ts';
 import { customersOf } from '../orders/plate-customers.ts';
@@ -49,12 +49,15 @@ function condense(events: readonly ShopEvent[]): readonly ShopEvent[] {
   }, events);
 }
 
-/** After this long without a late print, the next one is announced again. */
+/**
+ * A late print is one that had already ended when it was first seen. After this long without one, the next is
+ * announced again.
+ */
 const LATE_PAUSE_MS = 10 * 60_000;
 
 /**
- * Keeps only the first five events in a row about prints that had already ended when they were first seen. The count is
- * stored with the channel, because after an outage the printers' histories arrive in many log entries.
+ * Keeps only the first five events in a row about late prints. The count is stored with the channel, because
+ * after an outage the printers' histories arrive in many log entries.
  */
 function limitLatePrints(channel: Channel, events: readonly ShopEvent[], at: number) {
   let { latePrints } = channel;
@@ -110,7 +113,10 @@ export function eventsIn(draft: Draft): readonly NewEvent[] {
   return [...prints, ...located];
 }
 
-/** A job is done on the printer that made its last copy, or whose plate it has waited for. */
+/**
+ * The printer to name for a finished job: the one that made its last copy, or whose shared plate it waited
+ * for.
+ */
 function finishedOn(draft: Draft, job: string | undefined, prints: readonly NewEvent[]) {
   const awaited = draft.get('prints', draft.original('jobs', job)?.coveredBy.at(-1));
   const printer = draft.get('printers', awaited?.printer);
@@ -127,7 +133,7 @@ export const summariseJob = ({ id, name, file, customer, copies, done }: JobView
   done,
 });
 
-/** The customers of a plate that several of them share. Empty if it has only one. */
+/** The customers whose parts share a plate. Empty if there is only one. */
 function sharingCustomers(draft: Draft, print: Print): string[] {
   const parts = [draft.get('jobs', print.job)?.part, ...print.members.map(({ part }) => part)];
   const jobs = parts.flatMap((part) => (part ? draft.find('jobs', byPart(part)) : []));

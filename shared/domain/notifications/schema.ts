@@ -58,13 +58,13 @@ const EventData = z
     alarm: z.literal(true),
     /** The print had already ended when it was first seen. */
     late: z.literal(true),
-    /** In a chat: the next late prints are left out. */
+    /** For a channel that people read: this is the last late print to be announced for now. */
     muted: z.literal(true),
     spool: Named.extend({ remainingMg: Count }),
     task: Named,
     /** The operator's or the printer's own words. */
     detail: reportedText(1_000),
-    /** In a chat: how many other events of the same type this one stands for. */
+    /** For a channel that people read: how many other events of the same type this one stands for. */
     more: Count,
   })
   .partial();

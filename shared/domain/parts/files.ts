@@ -1,4 +1,7 @@
-/** Keeps parts in step with the library: every sliced plate and model belongs to one, from its upload until its file is deleted. */
+/**
+ * Keeps parts in step with the library: every sliced plate and model belongs to a part, from its upload until
+ * its file is deleted.
+ */
 import { editSchema, newRecord } from '../fields.ts';
 import { whyNotProfile } from '../files/profiles.ts';
 import { fileFields, isModel, type LibraryFile, type Plate } from '../files/schema.ts';
@@ -42,8 +45,8 @@ function adoptModel(draft: Draft, { id, name, mesh }: LibraryFile): void {
 }
 
 /**
- * Call after `file.add`. The sender gets parts of their own, named after their upload, even if someone else has sent
- * the same file.
+ * Gives the sender of a file parts of their own, named after their upload, even if someone else has sent the
+ * same file. Call this after `file.add`.
  */
 export function adoptUpload(draft: Draft, { id, name }: Pick<LibraryFile, 'id' | 'name'>): void {
   const stored = draft.get('files', id);
@@ -62,7 +65,10 @@ export function adoptUpload(draft: Draft, { id, name }: Pick<LibraryFile, 'id' |
   }
 }
 
-/** Call after each command. It gives each plate or model without a part one, and each scanned plate the quantity that the scan found. */
+/**
+ * Creates a part for each plate or model that has none, and gives each scanned plate the quantity that the
+ * scan found. Call this after each command.
+ */
 export function adoptPlates(draft: Draft): void {
   for (const { table, id, before } of [...draft.touched()]) {
     const file = table === 'files' ? draft.get(table, id) : undefined;
@@ -75,7 +81,7 @@ export function adoptPlates(draft: Draft): void {
       if (before) followScan(draft, ref, plate);
       for (const part of parts) {
         const entry = entryOf(part, ref);
-        // The copies on a plate that PrintRaft sliced were counted before it was added.
+        // A plate that PrintRaft sliced keeps its quantity, which was known before the file was added.
         if (entry && entry.quantityFrom !== 'person' && entry.slice === undefined && !entry.member)
           putPlate(draft, part.id, { ...entry, ...statedQuantity(plate) });
       }

@@ -1,4 +1,6 @@
-/** Command handlers that say which plates make which part. Jobs, orders and products follow after the command. */
+/**
+ * Command handlers that say which plates make which part. Hooks then update the jobs, orders and products.
+ */
 import { z } from 'zod';
 import { sumBy } from '../../lib/arrays.ts';
 import { actorCan } from '../access/actor.ts';
@@ -59,7 +61,7 @@ export const DescribedPlate = PlateInput.extend({
   weightMg: PositiveMg.nullish().meta({ description: 'For one print, if the file does not state it.' }),
 });
 
-/** Returns the part's latest version if the shop prints it, otherwise a refusal. */
+/** Returns the part's latest version, or a refusal if the part does not exist or is bought. */
 export function requirePart(draft: Draft, id: Id): Part | CommandResult {
   const part = latestVersion(libraryOf(draft), id);
   if (part === undefined) return notFound('parts', id);
@@ -76,8 +78,8 @@ export const checkShareable = (part: Part | undefined): CommandResult | null =>
     : null;
 
 /**
- * Merges the source part into the target, which takes its stock and from then on answers to its id. The target also
- * takes its plates and model, unless the source is an earlier version.
+ * Merges the source part into the target. The target takes its stock, and the source's id then refers to the
+ * target. The target also takes its plates and model, unless the source is an earlier version.
  */
 export function mergeInto(draft: Draft, sourceId: Id, targetId: Id): void {
   const source = getPart(draft, sourceId);
@@ -102,8 +104,8 @@ export function mergeInto(draft: Draft, sourceId: Id, targetId: Id): void {
 export const unmerge = (draft: Draft, id: Id) => edit(draft, 'parts', id, { mergedInto: null });
 
 /**
- * Puts a plate into a part, or replaces it there. A plate from another part brings its earlier revisions along, and a
- * part that is left without plates or a model is merged.
+ * Adds a plate to a part, or updates it there. A plate from another part brings its earlier revisions along.
+ * If that leaves the other part without plates or a model, it is merged into this one.
  */
 export function putPlate(draft: Draft, id: Id, plate: PartPlate): void {
   const source = holderOf(draft, plate, id);
@@ -139,7 +141,10 @@ export const withoutDoubt = ({ mayBeNewVersion: _doubt, ...entry }: PartPlate): 
 export const isOldVersionOfOther = (draft: Draft, holder: Part, id: Id): boolean =>
   holder.supersededBy !== null && !isVersionOf(libraryOf(draft), holder.id, id);
 
-/** Makes a plate one of a part's current ones, unless this only corrects its figures. Returns the plate. */
+/**
+ * Adds a plate to a part's current plates, and returns it. If the call only corrects the figures of a
+ * replaced plate, that plate stays replaced.
+ */
 export function takePlate(
   draft: Draft,
   id: Id,
@@ -286,7 +291,7 @@ export function replacePlate(draft: Draft, id: Id, old: PlateRef, revision: Part
   putPlate(draft, id, { ...withoutDoubt(replaced), replacedBy: refOf(revision) });
 }
 
-/** Whether any of a part are in stock, set aside for an order, or on a printer for either. */
+/** Whether any pieces of a part are in stock, set aside for an order, or on a printer. */
 export function hasPrintedParts(draft: Draft, { id, stock }: Part): boolean {
   const hasAllocated = ({ items }: Order) =>
     items.some(({ part, allocated }) => part === id && allocated.length > 0);
@@ -300,8 +305,9 @@ export function hasPrintedParts(draft: Draft, { id, stock }: Part): boolean {
 }
 
 /**
- * A revised plate usually has the same layout, so it inherits the quantity and weight that a person gave, where its
- * file states none. If the old plate made 12 parts from 100 g and the new one takes 150 g, the 12 is only a guess.
+ * A revised plate usually has the same layout. So where its file states no quantity or weight, it inherits
+ * the one that a person gave for the old plate. If the old plate made 12 parts from 100 g and the new one
+ * takes 150 g, the 12 is marked as a guess.
  */
 export function withInheritedFigures(library: Library, replaced: PartPlate, revision: PartPlate): PartPlate {
   const inherits = revision.quantityFrom === 'guess' && replaced.quantityFrom === 'person';
@@ -314,7 +320,7 @@ export function withInheritedFigures(library: Library, replaced: PartPlate, revi
 /** A plate that is this many times as heavy as another probably holds more parts. */
 const OTHER_LAYOUT_RATIO = 1.25;
 
-/** True if either weight is unknown. */
+/** Whether plates weigh about the same. True if a weight is unknown. */
 function weighAlike(library: Library, ...plates: readonly PartPlate[]): boolean {
   const weights = plates.map((plate) =>
     sumBy(withFile(library, plate)?.filaments ?? [], (filament) => weightOf(filament, 'PLA') ?? 0),

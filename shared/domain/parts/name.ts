@@ -5,7 +5,7 @@ import { lowerCase, upperCase } from '../letter-case.ts';
 
 /** The input is cut to this length, which also limits the time that the patterns below can take. */
 const MAX_LENGTH = 300;
-/** A file's extensions, after the number that a browser gives to a second download. */
+/** A file's extensions, along with a number such as `(1)` that a browser adds to a second download. */
 const EXTENSIONS = /(?: ?\(\d+\))?(?:\.(?:b?gcode|gco|gx?|3mf|ufp|stl|obj|ste?p|amf)(?![a-z\d]))+/gi;
 
 const TIME = String.raw`(?:\d+[dhms]){1,4}`;
@@ -28,7 +28,7 @@ const TEMPLATES = [
   `(.+)_${TIME}_${DECIMAL}mm_\\d+C_.+`,
   // Its earlier profiles, and SuperSlicer: clip_0.2mm_PLA_MK3S_48m
   `(.+)_0[.,]\\d+mm_(?:[A-Z][^_]*_[^_]+_${TIME}|${MATERIAL}_(?!${TIME}$).+)`,
-  // Without the printer, a size such as 0.5mm is more likely the model's than a layer's: clip_0.2mm_PLA_48m
+  // Without a printer in the name, only a size below 0.4mm counts as a layer height: clip_0.2mm_PLA_48m
   `(.+)_0[.,][0-3]\\d*mm_(?:${MATERIAL}(?:_${TIME})?|${TIME})`,
   // OrcaSlicer and its forks: clip_PLA_48m26s
   `(.+?)${PLATE}_${MATERIAL}(?:_${DECIMAL})?_${TIME}`,
@@ -94,7 +94,10 @@ function wordsOf(name: string): string {
   return `${lowerCase(spaced).split(' ').filter(Boolean).join(' ')} `;
 }
 
-/** Equal for two part names that probably mean the same thing, such as `Clip v2` and `clip (1)`. A person decides. */
+/**
+ * A key that is equal for two part names that probably mean the same thing, such as `Clip v2` and `clip (1)`.
+ * It only leads to a question for a person.
+ */
 export function nameKey(name: string): string {
   // A gap between numbers stays, so that `tile 1 12` is not `tile 11 2`.
   return wordsOf(name)

@@ -67,13 +67,13 @@ export const findPlate = ({ plates }: LibraryFile, plateIndex?: number | null): 
 /** A plate's filaments, or one unknown filament if its file lists none. */
 export const filamentsOf = ({ filaments }: Plate) => (filaments.length > 0 ? filaments : [UNKNOWN_FILAMENT]);
 
-/** A member's share of an amount of its plate. Any other plate is all its part's. */
+/** A member's share of a mixed plate's weight or time. For any other plate, this is the whole amount. */
 export const shareOf = (entry: PartPlate | undefined, amount: number | null): number | null =>
   amount && entry?.member ? Math.ceil((amount * entry.member.share) / WHOLE_SHARE) : amount;
 
 /**
- * One part's share of a mixed plate, as if it were a plate of its own: with a third of a plate of 30 g and 90 min, the
- * part is quoted at, and claims, 10 g and 30 min.
+ * One part's share of a mixed plate, as if it were a plate of its own. A third of a plate of 30 g and 90 min
+ * counts as 10 g and 30 min in quotes and in the allocation.
  */
 const asMember = (entry: PartPlate, plate: Plate): Plate => ({
   ...plate,
@@ -85,7 +85,10 @@ const asMember = (entry: PartPlate, plate: Plate): Plate => ({
   })),
 });
 
-/** A file as a part's submitter knows it. A mixed plate may be named after the other people on it, so it takes the part's name. */
+/**
+ * A file as a part's submitter sees it. A mixed plate's name may reveal the other people on it, so it is
+ * shown under the part's name.
+ */
 export const fileAsKnownTo = (
   part: Part | undefined,
   entry: PartPlate | undefined,
@@ -120,10 +123,10 @@ export function findPart(
 
 export const getPart = (draft: Draft, id?: Id | null) => findPart(libraryOf(draft), id);
 
-/** The part that is made for this id today: its latest version. */
+/** The latest version of the part with this id, which is the one that the shop makes now. */
 export function latestVersion(library: Pick<Library, 'parts'>, id?: Id | null): Part | undefined {
   let part = findPart(library, id);
-  // An import may name a version that is yet to come, or close a circle.
+  // An import may refer to a version that has not been added yet, or make the versions a cycle.
   for (const seen = new Set<Id>(); part?.supersededBy && !seen.has(part.id);) {
     seen.add(part.id);
     part = findPart(library, part.supersededBy) ?? part;
@@ -142,7 +145,7 @@ export const isSamePart = (library: Pick<Library, 'parts'>, a: Id | null, b: Id 
 export const entryOf = (part: Part | undefined, plate: PlateRef): PartPlate | undefined =>
   part?.plates.find((entry) => isSamePlate(entry, plate));
 
-/** The parts that have a plate. Each submitter who has sent it has one, and so may the shop. */
+/** The parts that have this plate. Each submitter who has sent it has one, and the shop may have one too. */
 export const partsWith = (draft: Draft, plate: PlateRef): Part[] =>
   plate.fileId ? draft.find('parts', byFile(plate.fileId)).filter((part) => entryOf(part, plate)) : [];
 
@@ -150,8 +153,8 @@ export const partsWithModel = (draft: Draft, fileId: OptionalId): Part[] =>
   fileId ? draft.find('parts', byFile(fileId)).filter(({ model }) => model?.fileId === fileId) : [];
 
 /**
- * Chooses among parts that have the same file: the one with the same sender as the part `near`, or else the shop's, or
- * else the first. A personalised part, or one on a mixed plate, chooses itself.
+ * Chooses among parts that have the same file: the one with the same sender as the part `near`, or else the
+ * shop's, or else the first. If `near` is among them and is personalised or on a mixed plate, it is chosen.
  */
 function preferredPart(draft: Draft, parts: readonly Part[], near: OptionalId): Part | undefined {
   const sentBy = (submitter: Id | null) =>
@@ -162,19 +165,21 @@ function preferredPart(draft: Draft, parts: readonly Part[], near: OptionalId): 
   return (known && sentBy(known.submittedBy)) ?? sentBy(null) ?? parts[0];
 }
 
-/** The part that lists a plate, even if that is an earlier version. `near` is as for `partOf`. */
+/** The part that lists a plate, even if that part is an earlier version. `near` is as for `partOf`. */
 export const holderOf = (draft: Draft, plate: PlateRef, near?: OptionalId): Part | undefined =>
   preferredPart(draft, partsWith(draft, plate), near);
 
 /**
  * The part that a plate's prints count as.
- * @param near the part of the job, order or product that asks
+ * @param near the part of the job, order or product that is asking. It decides if several parts have the
+ * plate.
  */
 export const partOf = (draft: Draft, plate: PlateRef, near?: OptionalId): Part | undefined =>
   getPart(draft, holderOf(draft, plate, near)?.id);
 
 /**
- * Each scale of a model is a part of its own. This returns those that are versions of `named`, or else those at 100%.
+ * Each scale of a model is a part of its own. Of `parts`, this returns those that are versions of `named`, or
+ * else those at 100%.
  */
 function inScaleOf(library: Library, parts: readonly Part[], named: OptionalId): readonly Part[] {
   const versions = parts.filter(({ id }) => isVersionOf(library, id, named));
@@ -209,13 +214,14 @@ export function platesOf(library: Library, part: Part | undefined): LibraryPlate
 }
 
 /**
- * Whether a plate has been replaced, and a person has yet to say whether its shape changed. Until then no order gets
- * the old parts, even if the plate's file is not in the library, as after the import of a full export.
+ * Whether a plate has been replaced, and a person has yet to say whether its shape changed. Until then, no
+ * order gets the old parts. This does not look at the library, since the plate's file may be missing after a
+ * full export has been imported.
  */
 export const awaitsVersionAnswer = (part: Part | undefined): boolean =>
   part?.plates.some((entry) => entry.mayBeNewVersion && isPrintable(part, entry)) === true;
 
-/** The plate itself, unless a revision has replaced it. */
+/** A plate's latest revision, or the plate itself if it has not been replaced. */
 export function latestRevision<T extends PlateRef>(part: Part | undefined, plate: T): T | FilePlate {
   const revision = entryOf(part, plate)?.replacedBy;
   return revision ? latestRevision(part, revision) : plate;
@@ -245,7 +251,7 @@ export const canBeSameMaterial = (a: string | null, b: string | null) =>
 export const isInMaterial = ({ filaments }: Pick<LibraryPlate, 'filaments'>, material: string | null) =>
   canBeSameMaterial(mainMaterial(filaments), material);
 
-/** How many of a plate's filaments show. Supports in another material do not. */
+/** How many of a plate's filaments are visible in the part. Supports in another material are not. */
 export function colourCount(filaments: readonly Amount[] = []): number {
   const main = mainMaterial(filaments);
   return filaments.filter(({ material }) => canBeSameMaterial(material, main)).length;
@@ -255,7 +261,7 @@ export function colourCount(filaments: readonly Amount[] = []): number {
 export const hasMaterialOf = (library: Library, part: Part | undefined, plate: PlateRef) =>
   platesOf(library, part).some((candidate) => isInMaterial(candidate, materialOf(library, plate)));
 
-/** Whether a part has a model or is to get one, but has no plate in this material that can be printed. */
+/** Whether a part has a model, or is waiting for one, but has no printable plate in this material. */
 export function awaitsSlicing(library: Library, { part: id, material = null }: Partial<PartChoice>): boolean {
   const part = findPart(library, id);
   if (part?.template || awaitsFile(part)) return true;
@@ -263,10 +269,11 @@ export function awaitsSlicing(library: Library, { part: id, material = null }: P
 }
 
 /**
- * The plate that is assumed for a choice until a printer is known: the named plate, or else the first whose file states
- * its weight and material, preferably in the chosen material. Undefined if the part has no plates. A part with a model
- * is sliced for each material, so it falls back on a plate in another material only if the choice names that plate.
- * @param fixedColours how many colours an order has fixed. A plate with that many comes before any other.
+ * The plate that is assumed for a choice until a printer is known. It is the named plate, or else the first
+ * whose file states its weight and material, preferably in the chosen material. Undefined if the part has no
+ * plates. A part with a model can be sliced in any material, so it falls back on a plate in another material
+ * only if the choice names that plate.
+ * @param fixedColours how many colours an order requires. A plate with that many is preferred to any other.
  */
 export function defaultPlate(
   library: Library,
@@ -355,7 +362,7 @@ export function lookUpFile(
   return { part, entry };
 }
 
-/** Whether the part may have other plates to print than it had. */
+/** Whether a change to a part may have changed which plates it can print. */
 export const hasOtherPlates = (before: Part | undefined, part: Part | undefined): boolean =>
   part?.plates !== before?.plates ||
   part?.model !== before?.model ||

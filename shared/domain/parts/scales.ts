@@ -1,4 +1,4 @@
-/** Another scale of a model is another part, so that no order inherits the size of another. */
+/** Each scale of a model is a separate part, so that one order's size never affects another order. */
 import { newRecord } from '../fields.ts';
 import type { Draft } from '../state/draft.ts';
 import { partsWithModel } from './plates.ts';
@@ -20,7 +20,7 @@ export function nameAtScale(part: Pick<Part, 'name' | 'model'>, scalePercent: nu
   return Name.safeParse(stem + suffixOf(scalePercent)).data ?? stem;
 }
 
-/** The parts that one sender has of a part's model, one for each scale. */
+/** One sender's parts for this part's model, one for each scale. */
 export const scalesOf = (draft: Draft, { model, submittedBy }: Part): Part[] =>
   partsWithModel(draft, model?.fileId).filter(
     (other) => other.submittedBy === submittedBy && other.personal === null,

@@ -69,7 +69,7 @@ export const PartModel = z.strictObject({
 });
 export type PartModel = Readonly<z.output<typeof PartModel>>;
 
-/** Identifies what is sliced, and how. */
+/** A key for a model's file and its slicing settings. */
 export const sourceOf = ({ fileId, settings: { supports, infillPercent, scalePercent, down } }: PartModel) =>
   [fileId, supports, infillPercent, scalePercent, down].join('/');
 
@@ -229,14 +229,20 @@ export const partFields = {
 /** A thing that the shop makes, with the sliced plates that make it. */
 export type Part = RecordOf<typeof partFields>;
 
-/** Whether the part has a new version, and a person has said that the parts of this one are to be scrapped. */
+/**
+ * Whether the part has a new version, and a person has said that the pieces of this old version are to be
+ * scrapped.
+ */
 export const isScrappedVersion = ({ supersededBy, mergedInto }: Part) =>
   supersededBy !== null && mergedInto === null;
 
 /** Whether another order could use the part's spares. */
 export const canBeStocked = (part: Part) => part.personal === null && !isScrappedVersion(part);
 
-/** Lists leave out an earlier version, a personalised part, and one with neither files nor stock, such as a merged one. */
+/**
+ * Whether lists show the part. They leave out an earlier version, a personalised part, and a part with
+ * neither files nor stock, such as a merged one.
+ */
 export const isListed = ({ plates, stock, model, template, personal, supersededBy }: Part) =>
   supersededBy === null &&
   personal === null &&
@@ -319,5 +325,5 @@ export const colourFields = (colours: Colours): Coloured => ({
   ...(colours.length > 1 && { colours }),
 });
 
-/** As a person types them: `Blue/Red`, or `/Red` for the second filament only. */
+/** A choice's colours as a person types them: `Blue/Red`, or `/Red` for the second filament only. */
 export const colourText = (choice: Partial<Coloured>): string => coloursOf(choice).join('/');

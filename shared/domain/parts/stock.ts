@@ -43,7 +43,7 @@ export function madeOf(filaments: readonly Used[]): MadeOf {
   return { material: material && materialFamily(material), colours: [...colours.values()] };
 }
 
-/** Equal for parts that are kept together, such as those in Grey and in Gray. */
+/** A key that is equal for parts that are stocked together, such as those in Grey and in Gray. */
 export const stockKey = ({ material, colours }: MadeOf): string =>
   [material, ...colours.map(({ colour }) => normalizeColour(colour))].join('/');
 

@@ -18,7 +18,10 @@ import {
 } from './plates.ts';
 import { isScaled, type Part } from './schema.ts';
 
-/** Newer parts that are probably `part`, for another printer or in a later version. */
+/**
+ * Newer parts (`others`) that are probably the same thing as `part`, sliced for another printer or in a later
+ * version.
+ */
 export type Match = Readonly<{
   part: Part;
   others: readonly Part[];
@@ -34,7 +37,10 @@ const fileKey = weakMemo((file: LibraryFile) => nameKey(partName(file.name, file
 
 const nameWithId = ({ name, id }: Part) => `${name} ${id}`;
 
-/** What to call a model that is sliced by hand, so that the result is offered to its own part and not to a namesake. */
+/**
+ * The name to give a model's download for slicing by hand. It includes the id if another model has the same
+ * name, so that the sliced file is matched to the right part.
+ */
 export function nameForSlicer({ parts }: Pick<Shop, 'parts'>, part: Part): string {
   const isNamesake = (other: Part) =>
     other.id !== part.id && other.model !== null && partKey(other) === partKey(part);
@@ -65,8 +71,9 @@ function keysOf({ files }: Library, part: Part): string[] {
 const lettersAndDigits = (text: string) => lowerCase(text).replace(/[^a-z\d]/g, '');
 
 /**
- * A part's name without the printer that it is sliced for: `Vase` for `Vase A1`. That may also be one tile of a grid, so
- * the name changes only when a person merges it with the same thing for another printer.
+ * A part's name without the printer that it is sliced for: `Vase` for `Vase A1`. But `A1` could also mean one
+ * tile of a grid, so the name changes only when a person merges the part with the same thing for another
+ * printer.
  */
 export function withoutPrinter({ files }: Pick<Library, 'files'>, { name, plates }: Part): string {
   const model = files.get(plates[0]?.fileId)?.printerModel;
@@ -95,7 +102,10 @@ function originOf({ files }: Library, { name, plates: [ref] }: Part) {
   return { project: fileKey(file), key: `${fileKey(file)}#${plate.index}` };
 }
 
-/** Returns whether one product lists both parts, such as its small and its large vase. Those are different things. */
+/**
+ * Returns a function that says whether one product lists both parts, such as its small and its large vase.
+ * Such parts are different things.
+ */
 function listedTogether({ products }: Pick<Shop, 'products'>): (a: Part, b: Part) => boolean {
   const uses = () =>
     products
@@ -121,7 +131,8 @@ export function suggestions(
     .filter(({ plates, model }) => plates.length > 0 || model !== null)
     .sort((a, b) => a.createdAt - b.createdAt || compareNatural(a.id, b.id));
   const known = new Map<string, Part>();
-  // Only a person's own files are versions of each other, but the shop may have sliced a submitter's model.
+  // A submitter's part is compared only with their own. A part of the shop may also be the sliced form of a
+  // submitter's model, so this map has those too.
   const forShop = new Map<string, Part>();
   const olderThan = ({ submittedBy }: Part, key: string) =>
     submittedBy === null ? forShop.get(key) : known.get(`${submittedBy}/${key}`);
@@ -148,7 +159,7 @@ export function suggestions(
     const older = isSeparatePart ? undefined : namesake;
     if (older) newer.set(older, [...(newer.get(older) ?? []), part]);
     else
-      // A model's file stands for the part as drawn.
+      // A scaled part is not known by its file's name, which stands for the part at 100%.
       for (const key of isScaled(part) ? [ownKey, ...keys.slice(-1)] : keys) {
         known.set(`${part.submittedBy}/${key}`, part);
         const mayBeSliced = part.model && (part.plates.length === 0 || !known.has(`null/${key}`));
@@ -188,7 +199,10 @@ export function isSameSetup(a: Setup, b: Setup): boolean {
   return isModel && nozzleUm === b.file.nozzleUm && isInMaterial(a, mainMaterial(b.filaments));
 }
 
-/** A plate with another quantity is more likely a second layout than a correction. */
+/**
+ * Whether two plates may have the same layout. A plate with another quantity is more likely a second layout
+ * than a correction.
+ */
 const canBeSameLayout = (a: LibraryPlate, b: LibraryPlate) =>
   a.quantity === b.quantity || a.quantityFrom === 'guess' || b.quantityFrom === 'guess';
 

@@ -1,4 +1,7 @@
-/** A new version of a part is a new part. The old one keeps its files, and prints none of them. */
+/**
+ * Revises a part. The new version is a new part. The old part keeps its files, but they are no longer
+ * printed.
+ */
 import { z } from 'zod';
 import { isSameValue } from '../canonical.ts';
 import { newRecord } from '../fields.ts';
@@ -102,7 +105,10 @@ export const revisePart = command(
   },
 );
 
-/** A version that has only plates is still at the scale of the model before it. */
+/**
+ * Gives a version that has only plates the model of the last version that had one, since that still says what
+ * its scale is.
+ */
 function withLastModel(draft: Draft, part: Part): Part {
   if (part.model !== null) return part;
   const library = libraryOf(draft);
@@ -128,7 +134,10 @@ function withdraw(draft: Draft, old: Part, oldPartsGood: boolean): void {
   supersede(draft, old, id, oldPartsGood);
 }
 
-/** Returns the part that becomes the new version: the one that has its first file, unless that is the old part or another owner's. */
+/**
+ * Returns the part that becomes the new version. That is `holder`, the part that has the first new file,
+ * unless it is the old part or another sender's. In that case a new part is created.
+ */
 function newVersionPart(draft: Draft, old: Part, holder: Part): Id {
   const { name, submittedBy } = old;
   if (holder.id !== old.id && holder.submittedBy === submittedBy) return revive(draft, holder).id;
@@ -141,7 +150,7 @@ function newVersionPart(draft: Draft, old: Part, holder: Part): Id {
   return id;
 }
 
-/** An earlier version can become the latest again. */
+/** Makes a part a current version again, if it had been superseded or merged. */
 function revive(draft: Draft, part: Part): Part {
   if (part.mergedInto !== null) unmerge(draft, part.id);
   edit(draft, 'parts', part.id, { supersededBy: null });
@@ -186,8 +195,8 @@ function addPlate(
 }
 
 /**
- * Makes `id` the next version of `old`. It takes the old name, unless a product already sells it, and the old slicing
- * settings, unless it has plates or settings of its own.
+ * Makes `id` the next version of `old`. The new version takes the old name, unless a product already sells
+ * it. It also takes the old slicing settings, unless it has plates or settings of its own.
  */
 function supersede(draft: Draft, old: Part, id: Id, oldPartsGood: boolean): void {
   const next = draft.get('parts', id) as Part;

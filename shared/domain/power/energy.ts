@@ -12,14 +12,16 @@ import type { Meter } from './schema.ts';
 /** The longest delay between a print's start or end and a reading. A later reading would miss or add too much. */
 const MAX_DELAY_MS = 120_000;
 /**
- * Heating up and pauses may be missing from a print's recorded duration, so it may have been metered for longer: up to
- * 3 hours for a print of 2.
+ * How much longer than its recorded duration a print may have been metered, since that may omit heating up
+ * and pauses: up to 3 hours for a print of 2.
  */
 const MAX_OVERRUN = { factor: 1.25, ms: 1_800_000 };
 /** The range of plausible average power: from less than any printer's electronics draw to a 16 A plug's limit. */
 const PLAUSIBLE_WATTS = { min: 3, max: 3_700 };
 
-/** The print whose energy is being used now, or null. An upload is not printing. */
+/**
+ * The print that is using the printer's energy now, or null. A print that is still uploading does not count.
+ */
 export function meteredPrint(printer: Printer, find: (id: OptionalId) => Print | undefined): Print | null {
   const print = find(printer.print ?? printer.connection?.external?.print);
   return print === undefined || print.attempt?.state === 'uploading' ? null : print;
@@ -29,7 +31,7 @@ export function meteredPrint(printer: Printer, find: (id: OptionalId) => Print |
 const sumAt = ({ counterWh: last, usedWh }: Meter, counterWh: number | null) =>
   usedWh === null || counterWh === null || counterWh < last ? null : usedWh + counterWh - last;
 
-/** A print's energy in Wh. Null unless the sum, read at `at`, plausibly covers just the print. */
+/** A print's energy in Wh. Null unless `usedWh`, which was read at `at`, plausibly covers just that print. */
 function energyOf(print: Print, usedWh: number | null, at: number): number | null {
   if (usedWh === null || print.endedAt === null || Math.abs(at - print.endedAt) > MAX_DELAY_MS) return null;
   const ms = at - printingSince(print);
@@ -42,9 +44,10 @@ function energyOf(print: Print, usedWh: number | null, at: number): number | nul
 const Counter = z.number().nonnegative();
 
 /**
- * Records a reading that was taken while `print` ran, or none did. It finishes the sum of an earlier print. `beforeWh`
- * is what the plug had counted up to this reading: `counterWh`, or the last value before a reset. It is null if the
- * counter was reset at an unknown value.
+ * Records a reading of the plug's counter. `print` is the print that was running, or null. If an earlier
+ * print was being metered, this completes its sum. `beforeWh` is what the plug had counted up to this
+ * reading: `counterWh`, or the last value before a reset. It is null if the counter was reset at an unknown
+ * value.
  */
 export const recordEnergy = command(
   { permission: null },

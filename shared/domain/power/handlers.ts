@@ -46,7 +46,10 @@ function checkUnshared(draft: Draft, id: Id, settings: PlugSettings): CommandRes
   return printer === undefined ? null : refuse({ code: 'plugInUse', params: { printer } });
 }
 
-/** Removes the plug if `plug` is null. An omitted login is kept only for the same device. */
+/**
+ * Saves a printer's plug, or removes it if `plug` is null. If the login is omitted, the old one is kept only
+ * for the same device.
+ */
 export const savePlug = command(
   { permission: 'printers.manage' },
   ById.extend({ plug: PlugSettings.nullable(), secret: EncryptedSecret.nullish() }),
@@ -83,7 +86,8 @@ export const savePlug = command(
 );
 
 /**
- * - `idle`, `askedOff`: the owner is about to switch it off, by itself or for a person.
+ * The steps in switching a printer's plug:
+ * - `idle`, `askedOff`: the owner is about to switch the printer off, by itself or for a person.
  * - `off`: no request to switch it off can still arrive, and the plug is off.
  * - `leftOff`: the plug is off, and a person wants it to stay so.
  * - `foundOff`: someone has switched it off at the plug, or through its host.
@@ -142,7 +146,7 @@ export const recordPower = command(
     if ((to === 'switchingOff' || event === 'foundOff') && mustStayOn(printer)) return STALE_REPORT;
     const hadNoEffect = plug.hadNoEffect || event === 'noEffect';
     enterPhase(draft, printer.id, { ...plug, hadNoEffect }, to, by, meta);
-    // Whoever switched the printer on may have printed, too.
+    // Whoever switched the printer on may also have started a print.
     if (event === 'foundOn' || (to === 'on' && phase === 'off')) recordGap(draft, printer.id, 'restarted');
     if (event === 'off' && phase === 'switchingOff' && by === 'auto')
       draft.event = { action: 'printer.switchOff', printer: printer.id, note: '' };
@@ -150,7 +154,10 @@ export const recordPower = command(
   },
 );
 
-/** Has the owner switch a printer on, if `job.dispatch` would accept the job there once it is up. */
+/**
+ * Asks the printer's owner to switch it on, if `job.dispatch` would accept the job there once the printer is
+ * ready.
+ */
 export const wakePrinter = command(
   { permission: null },
   z.object({ printer: Id, job: Id }),

@@ -15,7 +15,10 @@ export type AutoOff = Readonly<z.output<typeof AutoOff>>;
 /** Klipper and Marlin stop the hot end's fan at 50 °C. */
 export const DEFAULT_AUTO_OFF: AutoOff = { idleMinutes: 10, belowC: 50 };
 
-/** The state of a printer from the decision to switch it off until it is up again. Nothing starts meanwhile. */
+/**
+ * A printer's state from the decision to switch it off until it is on and ready again. Nothing starts
+ * meanwhile.
+ */
 const Shutdown = z.strictObject({
   phase: z.enum(['switchingOff', 'off', 'switchingOn', 'notUp']).meta({
     description:
@@ -30,7 +33,10 @@ const Shutdown = z.strictObject({
 });
 export type Shutdown = Readonly<z.output<typeof Shutdown>>;
 
-/** The running sum of one print's energy, which any owner can finish. */
+/**
+ * The running sum of one print's energy. It is stored so that another workstation can finish it if it takes
+ * the printer over.
+ */
 const Meter = z.strictObject({
   print: z.string(),
   counterWh: z.number().meta({ description: "The plug's counter at the last reading." }),

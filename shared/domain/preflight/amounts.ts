@@ -51,8 +51,8 @@ export class Amounts {
     const { aheadMg, totalMg } = this.#losses(parts);
     if (aheadMg > 0) return tooLittle(Math.min(leftMg, weightMg - aheadMg));
     const blockers: Blocker[] = [];
-    // If this printer's plate needs 120 g and the job was allocated 100 g, the other 20 g may come from later jobs
-    // without a blocker.
+    // If this printer's plate needs 120 g and the job was allocated 100 g, the extra 20 g may be taken from
+    // jobs further back in the queue without a blocker.
     const extraMg = Math.max(
       0,
       sumBy(this.#requirements.jobPlate.materials, 'weightMg') - sumBy(this.#job.materials, 'weightMg'),
@@ -70,8 +70,8 @@ export class Amounts {
   /** Plans to use up a spool and continue on others. Returns null if that is not possible. */
   #runOut(need: ToolNeed, { spool: first, filament }: SpoolWithFilament): readonly SpoolPortion[] | null {
     const { entry } = need;
-    // A printer does not stop when it reaches grams that are reserved, so only a spool without reservations can be used
-    // up.
+    // A printer would not stop at the grams that other jobs have reserved, so only a spool without
+    // reservations can be used up.
     const canUseUp = (spool: Spool) => spool.reservedMg === 0 && this.#leftOn(spool) > 0;
     if (entry.spool !== null || !canUseUp(first)) return null;
     const rank = (spool: Spool) =>
@@ -106,7 +106,7 @@ export class Amounts {
   /** What this print can still take from a spool. */
   #leftOn(spool: Spool): number {
     const ownMg = assignedMg(this.#job, spool.id) + Math.max(0, freeOn(spool));
-    // A weighing may have left less than is reserved. Running prints take precedence.
+    // A weighing may have shown less than is reserved. Running prints then get their filament first.
     const availableMg = Math.min(ownMg, spool.remainingMg - spool.printingMg);
     return availableMg - takenFrom(this.#parts, spool);
   }

@@ -13,8 +13,8 @@ export const isHeldByFailures = ({ connection }: Printer, { failureLimit }: Sett
   failureLimit > 0 && (connection?.failures ?? 0) >= failureLimit;
 
 /**
- * Whether a job has failed on so many printers that it is probably at fault. That takes at least 2, even if the failure
- * limit is 1.
+ * Whether a job has failed on so many printers that the job itself is probably the cause. That takes at least
+ * 2 printers, even if the failure limit is 1.
  */
 export const keepsFailing = (
   { failedStarts }: Pick<Job, 'failedStarts'>,

@@ -59,15 +59,15 @@ export function statusBlockers(
   if (fault === null && status && standingFault(status)) blockers.push({ code: 'faultReported' });
   const hot = unexpectedHeater(connection, status?.temperatures ?? []);
   if (hot) blockers.push({ code: 'heaters', heater: hot.heater, target: hot.target ?? 0 });
-  // `apply` would judge a start by committed facts that no longer hold.
+  // The records are behind the printer, so `apply` would check a start against facts that no longer hold.
   if (hasOtherHardware(reportedMachine(status) ?? connection.machine, connection.machine))
     blockers.push({ code: 'settling' });
   return blockers;
 }
 
 /**
- * Whether the printer now reports other nozzles, another tool mapping or other slot labels than were committed. That
- * concerns every print.
+ * Whether the printer now reports different nozzles, tool mapping or slot labels than the records have. Such
+ * a change affects every print.
  */
 const hasOtherHardware = (reported: Machine, committed: Machine) =>
   reported.toolMapping !== committed.toolMapping ||
@@ -77,7 +77,7 @@ const hasOtherHardware = (reported: Machine, committed: Machine) =>
     committed.trays.some((old) => old.slot === slot && old.label !== label),
   );
 
-/** The trays whose reports have yet to be committed. They hold up only the prints that might use them. */
+/** The trays whose reports differ from the records. They delay only the prints that might use them. */
 export function unsettledTrays(reported: Machine, committed: Machine): readonly TrayFacts[] {
   if (isSameValue(reported.trays, committed.trays)) return [];
   const changed = committed.trays.filter((old) => !reported.trays.some((tray) => isSameValue(tray, old)));

@@ -5,11 +5,10 @@ import { NEEDS_CLEARING } from '../machines/schema.ts';
 import type { Blocker, BlockerCode, BlockerOf } from './schema.ts';
 
 /**
+ * How a blocker affects a start by hand. Every blocker prevents an automatic start.
  * - `hard`: nothing starts.
  * - `soft`: a person may start after seeing and accepting it (`anyway`).
  * - `manual`: a person may start, and need not accept anything.
- *
- * Each of them prevents an automatic start.
  */
 export type Severity = 'hard' | 'soft' | 'manual';
 
@@ -41,7 +40,10 @@ const MANUAL = new Set<BlockerCode>([
   'unlinked',
 ]);
 
-/** Whether the file may well suit the printer, because nobody has said which model that is. */
+/**
+ * Whether a `model` blocker exists only because nobody has said which model the printer is. The file may well
+ * suit it.
+ */
 export const lacksModel = ({ has }: BlockerOf<'model'>): boolean => has !== null && isGenericModel(has);
 
 export function severityOf(blocker: Blocker): Severity {
@@ -49,7 +51,8 @@ export function severityOf(blocker: Blocker): Severity {
     case 'material':
       return compareMaterials(blocker.wants, blocker.has) === 'other' ? 'hard' : 'soft';
     case 'offline':
-      // Without a lasting problem, the start waits a little, and is checked again once the printer answers.
+      // Unless the problem needs a person, the start can wait a little, and is checked again once the printer
+      // answers.
       return blocker.problem === undefined ? 'soft' : 'hard';
     case 'model':
       return lacksModel(blocker) ? 'soft' : 'hard';
@@ -92,8 +95,8 @@ export const isUnavailability = (blocker: Blocker): blocker is Unavailability =>
   UNAVAILABLE.some((code) => code === blocker.code) && !('slot' in blocker);
 
 /**
- * Whether confirming the plate would remove the blocker, although the plate is recorded as clear: a heater that someone
- * has turned on, or a prompt.
+ * Whether confirming the plate again would remove the blocker: a heater that someone has turned on, or a
+ * prompt.
  */
 export const needsConsent = ({ code }: Readonly<{ code: string }>): boolean =>
   code === 'heaters' || code === 'prompt';
@@ -117,7 +120,10 @@ const FIXED_BY_SLICING: ReadonlySet<BlockerCode> = new Set([
 /** Whether only another file would remove the blocker. */
 export const needsSlicing = ({ code }: Blocker): boolean => FIXED_BY_SLICING.has(code);
 
-/** Identifies what a person accepted, so that the same blocker with other values is not taken for it. */
+/**
+ * A key for a blocker that a person has accepted. It includes the blocker's values, so that accepting PETG
+ * instead of PCTG does not also accept another material.
+ */
 export function acceptanceKey(blocker: Blocker): string {
   // Accepting an empty sensor covers any tool.
   if (blocker.code === 'noFilament') return blocker.code;

@@ -25,7 +25,10 @@ export function profileKey(printer: Printer, { nozzles, trays, toolMapping, unkn
   ]);
 }
 
-/** @param jobPlates all of the job's, so that a blocker can name their printer models */
+/**
+ * The blockers that follow from how well a plate suits a printer.
+ * @param jobPlates all of the job's plates, so that a blocker can name their printer models
+ */
 export function compatibilityBlockers(
   requirements: Requirements,
   job: Job,
@@ -76,7 +79,8 @@ function fileBlockers(
   const { printerModel, format } = file;
   if (uploadFormat(connection.traits, format) === null)
     return [{ code: 'format', wants: connection.traits.formats, has: format }];
-  // A generic profile counts as naming the printer only if the printer lists it.
+  // A file with a generic profile counts as sliced for this printer only if the printer's `slicerModels`
+  // lists that profile.
   const isNamed =
     printerModel !== null &&
     (!isGenericModel(printerModel) || printer.slicerModels.some((model) => isSameModel(model, printerModel)));
@@ -102,8 +106,8 @@ const materialBlockers = ({ tools, isSent }: Requirements): Blocker[] =>
   });
 
 /**
- * Blocks a file that ejects a part which may be too tall for that. A snippet needs no such check, since it is left out
- * for a tall part.
+ * Blocks a file that ejects its part if the part may be too tall to eject. A snippet needs no such check,
+ * since it is simply left out for a tall part.
  */
 function ejectionBlockers(requirements: Requirements, printer: Printer): Blocker[] {
   const hasMm = printer.maxEjectHeightMm;
@@ -155,7 +159,10 @@ function reportedNozzles({ isFixed }: Requirements, need: ToolNeed, printer: Pri
   return sizes.length > 0 && sizes.every((size) => size !== null) ? sizes : null;
 }
 
-/** A record that lists one nozzle for each slot lists them in order. */
+/**
+ * The nozzle sizes that the printer's record gives for a tool. A record with one nozzle for each slot lists
+ * them in slot order.
+ */
 const recordedNozzles = ({ isFixed }: Requirements, { entry: { tool } }: ToolNeed, printer: Printer) =>
   isFixed && printer.nozzlesUm.length === printer.slots
     ? printer.nozzlesUm.slice(tool, tool + 1)

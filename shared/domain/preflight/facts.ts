@@ -48,7 +48,7 @@ export class ShopFacts {
 
   /**
    * @param records must not change while the facts are in use
-   * @param statuses omitted by `apply`, which knows only what was committed
+   * @param statuses the live statuses. `apply` omits them, since it knows only the records.
    */
   constructor(records: Records, statuses?: Statuses) {
     this.records = records;
@@ -86,14 +86,17 @@ export class ShopFacts {
     return this.#checkerOf(job).view;
   }
 
-  /** The plates that the printer chooses among. */
+  /** The job's plates that suit the printer best. `chooseJobPlate` picks one of them. */
   choices(job: Job, printer: Printer): readonly JobPlate[] {
     const { machine, profile } = this.about(printer);
     const checker = this.#checkerOf(job);
     return getOrAdd(checker.choicesByProfile, profile, () => checker.choices(printer, machine));
   }
 
-  /** @param jobPlate the plate to check, if not the one that the job's next copy would use */
+  /**
+   * What a job needs on a printer, and why it may not fit.
+   * @param jobPlate the plate to check, if not the one that the job's next copy would use
+   */
   compatibility(job: Job, printer: Printer, jobPlate?: JobPlate): Compatibility {
     const { machine, profile } = this.about(printer);
     const checker = this.#checkerOf(job);
@@ -112,8 +115,8 @@ export class ShopFacts {
 }
 
 /**
- * How much each severity counts against a plate, once however many blockers have it. A hard blocker is the worst that a
- * plate can score.
+ * How much each severity counts against a plate. A severity counts once, however many blockers have it, and
+ * no plate scores worse than one with a hard blocker.
  */
 const PENALTIES = { manual: 1, soft: 2, hard: 4 };
 
@@ -133,7 +136,10 @@ function plateChecker(library: Library, job: Job) {
     const requirements = requirementsOf(jobPlate, library.files.get(jobPlate.fileId), printer, machine);
     return { requirements, blockers: compatibilityBlockers(requirements, job, printer, machine, jobPlates) };
   }
-  /** A plate that cannot be used must not hide one that can, so the blockers count before the model. */
+  /**
+   * Among the plates that fit the model, the fewest blockers win before the closest model does, so that an
+   * unusable plate never hides a usable one.
+   */
   function choices(printer: Printer, machine: Machine): readonly JobPlate[] {
     const forModel = lowestBy(jobPlates, ({ printerModel }) => Number(!fitsModel(printerModel, printer)));
     const usable = lowestBy(forModel, (jobPlate) => penaltyOf(check(jobPlate, printer, machine)));

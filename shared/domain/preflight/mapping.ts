@@ -29,7 +29,7 @@ export type MappedMaterial = Readonly<{
   plannedMg: number;
   /** The spools that supply the rest, if `spool` will run out. */
   next: readonly SpoolReservation[];
-  /** A person puts it into `slot` when the print pauses. */
+  /** A person loads this spool into `slot` when the print pauses. */
   byHand?: true;
 }>;
 
@@ -77,7 +77,7 @@ class Mapper {
   readonly #amounts: Amounts;
   readonly #checker: OptionChecker;
   readonly #accepted: Option[] = [];
-  /** The spools that a blocker already advises to move. */
+  /** The spools that a blocker already suggests moving to another slot. */
   readonly #spares: Id[] = [];
 
   constructor(
@@ -144,7 +144,10 @@ class Mapper {
     return this.#place(this.#checker.fromSpool(need, found), slot);
   }
 
-  /** Finds the spool that a person will load during the print. One that has no record will do too. */
+  /**
+   * Finds the spool that a person will load during the print. If no spool is on record, the print may go
+   * ahead without one.
+   */
   #forLater(need: ToolNeed, hasStock: boolean): Option {
     const { tool, spool } = need.entry;
     const { chosen, print } = this.#options;
@@ -200,7 +203,10 @@ class Mapper {
     return [...spools, ...unrecorded];
   }
 
-  /** A person may print from a slot that nobody has described. A shop that keeps spools is advised to load one instead. */
+  /**
+   * Lets a person print from a slot whose filament nobody has described. A shop that keeps spool records is
+   * advised to load a known spool instead.
+   */
   #fromBlank(need: ToolNeed): Option | undefined {
     if (this.#options.shelf && this.#facts.keepsSpools) return undefined;
     const slots = this.#slots.filter(
@@ -209,7 +215,10 @@ class Mapper {
     return this.#cheapest(slots.map((slot) => this.#checker.fromSlot(need, slot)));
   }
 
-  /** Prefers the right filament in place, then the right filament elsewhere, then the least wrong one in place. */
+  /**
+   * A tool's best option: the right filament in a slot that feeds it, then the right filament elsewhere, and
+   * then the least wrong filament in such a slot.
+   */
   #bestOption(need: ToolNeed, hasStock: boolean): Option | undefined {
     const { isFixed, file } = this.#requirements;
     // A tool that the printer lacks has its own blocker.
@@ -217,8 +226,8 @@ class Mapper {
     const { shelf = false } = this.#options;
     const loaded = this.#facts.finder.loadedIn(this.#printer, need.entry);
     const isSuitable = ({ linked }: SlotState) => loaded.some(({ spool }) => spool === linked?.spool);
-    // A job without a file is offered only suitable spools, since nothing says that a person means to print it from
-    // another.
+    // A job without a file is offered only the spools that suit it, since nothing suggests that a person
+    // wants to print it from another.
     const slots = this.#slots.filter(
       (slot) =>
         canFeed(need, slot) &&
@@ -274,7 +283,7 @@ class Mapper {
       const option = this.#checker.fromSpool(need, found);
       // A spool that another tool prints from cannot be moved.
       if (option.slot && this.#isReserved(option.slot, need)) continue;
-      // A spool that has to make way for another can be moved, but cannot feed from where it is.
+      // If a spool's slot is about to get another spool, it can be moved, but cannot feed from where it is.
       if (option.slot && this.#isReloaded(option.slot) && canFeed(need, option.slot)) continue;
       options.push(option);
       if (this.#cost(option) === 0 || !isAllowed(this.#printer, found.filament)) break;
@@ -312,7 +321,10 @@ class Mapper {
     return costOf(option) + 3 * Number(this.#isShared(option));
   }
 
-  /** Adds what it takes to get the filament into a slot that feeds the tool. */
+  /**
+   * Adds the slot to load, and any blockers, if the option's filament is not yet in a slot that feeds the
+   * tool.
+   */
   #place(option: Option, chosen?: SlotState): Option {
     const { need, slot } = option;
     if (slot !== undefined && canFeed(need, slot) && (chosen ?? slot) === slot) return option;
@@ -362,8 +374,9 @@ class Mapper {
   }
 
   /**
-   * @param isShort whether the stock does not cover the next copy. The job's shortfall then replaces the blockers about
-   * too little filament.
+   * Builds the mapping from the accepted options.
+   * @param isShort whether the stock does not cover the next copy. The job's shortfall then replaces the
+   * blockers about too little filament.
    */
   #result(isShort: boolean): Mapping {
     const { tools, isFixed } = this.#requirements;
@@ -402,7 +415,10 @@ class Mapper {
     return { mapping, changes: toLoad.size, otherColours, blockers: distinctBlockers(blockers) };
   }
 
-  /** If a tool lacks its filament although the records have it in a slot, this says that the slot is in doubt. */
+  /**
+   * If a tool has no usable filament although the records have some in a slot, this returns the blockers
+   * saying that the slot is in doubt.
+   */
   #doubts(need: ToolNeed, option: Option | undefined): Blocker[] {
     const { chosen, print } = this.#options;
     if (print || chosen?.some(({ tool }) => tool === need.entry.tool)) return [];

@@ -29,7 +29,10 @@ export type Option = Readonly<{
   blockers: readonly Blocker[];
 }>;
 
-/** The blockers that leave no doubt that the filament is the right one and that there is enough. */
+/**
+ * The blockers that still leave it certain that the filament is the right one, and that there is enough of
+ * it.
+ */
 const HARMLESS: ReadonlySet<BlockerCode> = new Set(['runsOut', 'neededLater', 'unlinked']);
 export const isUsable = ({ blockers }: Option) => blockers.every(({ code }) => HARMLESS.has(code));
 
@@ -85,7 +88,8 @@ export class OptionChecker {
     for (const { code, wants, has } of content
       ? contentBlockers(need, content, this.#requirements.isSent)
       : []) {
-      // The printer and the spool may each describe one colour in their own way, unless a person has overruled the printer.
+      // A tray that reports exactly the wanted colour is accepted, whatever the spool's record calls that
+      // colour, unless a person has overruled the tray.
       const isReported = code === 'colour' && colour !== null && lowerCase(colour) === tray?.colourHex;
       if (isReported && !(trusted && contradicts(tray, trusted))) continue;
       blockers.push(namesSlot ? { code, wants, has, tool, slot: label } : { code, wants, has });
@@ -178,7 +182,7 @@ export class OptionChecker {
   }
 }
 
-/** Whether the printer reports a filament like this one in a slot whose spool is not known. */
+/** Whether a slot whose spool is not known reports filament like this one. */
 export const mayAlreadyHold = ({ linked, inDoubt, tray }: SlotState, filament: Filament, tag: string) =>
   (linked === undefined || inDoubt) && resembles(tray, filament) && !hasOtherTag(tray, tag);
 

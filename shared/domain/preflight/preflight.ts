@@ -18,7 +18,7 @@ import { canFeed, type Requirements, type ToolNeed } from './requirements.ts';
 export type Preflight = Omit<Mapping, 'blockers'> &
   Readonly<{
     requirements: Requirements;
-    /** The hard and soft blockers. A person may start without being asked if there are none. */
+    /** The hard and soft blockers. If there are none, a person can start the print without a warning. */
     blockers: readonly Blocker[];
     /** What prevents only an automatic start. */
     manual: readonly Blocker[];
@@ -38,7 +38,8 @@ export function preflight(
   );
   const mapped = mapTools(facts, requirements, job, printer, options);
   const all: Blocker[] = recordBlockers(printer, print?.id);
-  // The status says nothing new about a printer that is known to be printing, nor about a print that is only recorded.
+  // The live status is ignored if the records already say that the printer is busy, or if PrintRaft only
+  // records this print.
   if (requirements.isSent && !all.some(({ code }) => code === 'busy'))
     all.push(
       ...facts.about(printer).statusBlockers,
@@ -71,8 +72,8 @@ export const mappedContent =
   };
 
 /**
- * Blocks a start while a slot that it might use has changed and the change is not committed yet. `apply` would map the
- * tools by the old contents.
+ * Blocks a start while a slot that it might use has changed and the records do not show that yet. `apply`
+ * would map the tools by the slot's old contents.
  */
 function settlingSlots(
   facts: ShopFacts,
@@ -119,7 +120,7 @@ export const allBlockers = ({ blockers, manual }: Preflight): readonly Blocker[]
 export function newBlockers(facts: ShopFacts, job: Job, printer: Printer, print: AttemptedPrint): Blocker[] {
   const result = preflight(facts, job, printer, { print });
   return (print.decision === null ? result.blockers : allBlockers(result)).filter(
-    // This check reads the status itself, so it need not wait for the log.
+    // `settling` is ignored, because this check reads the live status and need not wait for the records.
     (blocker) => blocker.code !== 'settling' && !print.attempt.accepted.includes(acceptanceKey(blocker)),
   );
 }

@@ -11,7 +11,9 @@ export type ToolNeed = Readonly<{
   stated: PlateFilament | undefined;
   /** The slots that can feed it through the right nozzle, counted from 1. Null means any. */
   slots: readonly number[] | null;
-  /** A person puts it into the only slot when the print pauses, so no slot feeds it at the start. */
+  /**
+   * A person loads this filament into the only slot when the print pauses, so no slot feeds it at the start.
+   */
   byHand?: true;
 }>;
 
@@ -81,9 +83,11 @@ function feedingSlots(requirements: Requirements, need: ToolNeed, machine: Machi
       ({ diameterUm }) => (diameterUm ?? wantsUm) === wantsUm,
     ),
   );
-  // If no nozzle has the size, that is the blocker, and not the slot.
+  // If no nozzle has the right size, all slots stay usable, so that the blocker names the nozzle and not the
+  // slot.
   const usable = fitting.length > 0 ? fitting : onItsSide;
-  // A printer cannot switch to or from a spool holder by itself.
+  // Tools that share a nozzle cannot use the external spool holder, since a printer cannot switch to or from
+  // it by itself.
   const sharesNozzle = requirements.plate?.filaments.some(
     ({ tool, side }) => tool !== need.entry.tool && side === need.stated?.side,
   );

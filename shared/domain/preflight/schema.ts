@@ -49,11 +49,17 @@ export const Blocker = z.discriminatedUnion('code', [
   z.object({ code: z.enum(['unknownModel', 'noPrinter', 'unapproved', 'fileDeleted']) }),
   /** The plate's moves have not been read yet, so its figures are still the slicer's summary. */
   of('unscanned', {}),
-  /** Without its hotends, an H2C may level with one and print in the air with another. */
+  /**
+   * The file's hotends are not known yet. Without them, an H2C may level the bed with one hotend and print in
+   * the air with another.
+   */
   of('hotendsUnread', {}),
   /** Nothing proves that the file is complete, and nobody has said so. */
   of('mayBeCut', { fileId: text }),
-  /** The job's only plate is mixed, and waits for the `job` of another member, or else for its own print. */
+  /**
+   * The job's only plate is a mixed one. It waits for another member's `job` or, if that is null, for a print
+   * of the plate to end.
+   */
   of('mixedPlate', { job: text.nullable() }),
   of('format', { wants: z.array(text).readonly(), has: text }),
   /** The job asks for another polymer than its plate is sliced for. */
@@ -76,7 +82,10 @@ export const Blocker = z.discriminatedUnion('code', [
   }),
   of('plateType', { wants: text, has: text }),
   of('volume', { axis: z.enum(['width', 'depth', 'height']), wantsMm: number, hasMm: number }),
-  /** The file ejects its part, which may be taller than the printer can eject. `wantsMm` is null if it does not say. */
+  /**
+   * The file ejects its part, which may be taller than the printer can eject. `wantsMm` is null if the height
+   * is not known.
+   */
   of('ejectHeight', { wantsMm: number.nullable(), hasMm: number }),
   of('tag', { wants: text }),
 

@@ -58,7 +58,7 @@ export class SpoolFinder {
   }
 
   /**
-   * The best spool of each suitable filament, best first. That is the emptiest with enough left, so that
+   * The best spool of each suitable filament, best first. The best is the emptiest with enough left, so that
    * leftovers get used, or else the fullest. A spool in a printer is a last resort.
    */
   inShop(entry: JobMaterial): readonly Candidate[] {

@@ -1,7 +1,7 @@
 /**
- * Lists the printers that a person could choose for a queued job, and what blocks the job on each. The plan's printers
- * come first unless they are printing, and the others follow by how little a person has to do. Nothing is decided here,
- * and `job.start` checks again.
+ * Lists the printers that a person could choose for a queued job, and what blocks the job on each. The
+ * printers that the plan has chosen come first, unless they are printing. The others follow, with the least
+ * work for a person first. Nothing is decided here, and `job.start` checks again.
  */
 import { sumBy } from '../../lib/arrays.ts';
 import type { Shortfall } from '../jobs/allocation.ts';
@@ -44,7 +44,7 @@ export type JobSuggestions = Readonly<{
   shortfalls: readonly Shortfall[];
 }>;
 
-/** Where the plan has a job next, and the spools that it loads for it. */
+/** The printers on which the plan has a job next, and the spools that it would load for the job. */
 export type Planned = readonly Readonly<{ printer: Id; chosen: readonly Choice[] }>[];
 
 type Selection = Readonly<{
@@ -103,7 +103,7 @@ export function compatibilityAmong(facts: ShopFacts, job: Job, printers: readonl
   for (const printer of printers) {
     if (job.printer !== null && job.printer !== printer.id) continue;
     const { blockers } = facts.compatibility(job, printer);
-    // A shortage of slots can be made up for by changing spools.
+    // Too few slots do not rule a printer out, since a person can change spools during the print.
     const permanent = blockers.filter(
       (blocker) => severityOf(blocker) !== 'manual' && blocker.code !== 'slots',
     );
@@ -148,7 +148,10 @@ export class Matcher {
       this.#idleSince.set(printer, Math.max(this.#idleSince.get(printer) ?? 0, endedAt ?? Infinity));
   }
 
-  /** @param only the printers to find placements on */
+  /**
+   * Lists a job's placements, best first.
+   * @param only limits the printers that are tried
+   */
   suggest(job: Job, planned: Planned = [], only: (printer: Printer) => boolean = () => true): JobSuggestions {
     return this.#suggest(job, planned, (compatible) =>
       compatible
@@ -158,7 +161,9 @@ export class Matcher {
     );
   }
 
-  /** Like `suggest`, with only the first place. It stops at the printers that cannot be better. */
+  /**
+   * Like `suggest`, but returns only the first place. It stops once the remaining printers cannot be better.
+   */
   suggestBest(job: Job, planned: Planned = []): JobSuggestions {
     this.#bounds ??= this.#printers.map((printer) => this.#boundOf(printer)).sort(compareByScore);
     const bounds = this.#bounds;

@@ -21,7 +21,10 @@ import { printerFields } from './schema.ts';
 import { followTrays } from './slot-links.ts';
 import { slotCount } from '../machines/slot-states.ts';
 
-/** What a person enters, apart from the key. The workstation that submits it normalises the addresses and adds the traits. */
+/**
+ * What a person enters, apart from the printer's key. The workstation that submits it normalises the
+ * addresses and adds the traits.
+ */
 export const ConnectionSettings = ById.extend({
   kind: requiredLine(64),
   traits: Traits,
@@ -34,7 +37,8 @@ export const ConnectionSettings = ById.extend({
   /** Forgets the pinned identity and certificate, for a printer that was replaced or reset. */
   retrust: z.boolean().optional(),
   /**
-   * The connection's `revision` at which the printer proved that it is at `url`. The key and all pins are then kept.
+   * The connection's `revision` at which the printer proved that it is now at `url`. The key, and the pinned
+   * identity and certificate, are then kept.
    */
   provenAt: Count.optional(),
 });
@@ -72,7 +76,10 @@ const NEW_CONNECTION = {
   faultRuns: [],
 };
 
-/** The next generation follows the log index, so that none is reused after a printer was disconnected. */
+/**
+ * A generation is at least the log index, so that no number is reused after a printer has been disconnected
+ * and connected again.
+ */
 const nextGeneration = (generation: number, { index }: Meta) => Math.max(generation + 1, index);
 
 /** Saves a connection together with its key. An omitted key is kept only if the address stays the same, or with `provenAt`. */
@@ -99,7 +106,7 @@ export const connectPrinter = command({ permission: 'printers.manage' }, Connect
     { isPrinting, isSwap },
     meta,
   );
-  // The stored path never goes to another device, so `rtsp://other/***` names no stream.
+  // A stored camera path is never sent to another device, so `rtsp://other/***` would name no stream.
   if (connection.cameraUrl?.endsWith(HIDDEN_PATH) && connection.cameraPathSecretNames === undefined)
     return refuse({ code: 'badAddress', params: { field: 'cameraUrl' } });
   const names = secretNamesOf(connection);
@@ -138,7 +145,8 @@ function revisedConnection(
   const connection: Connection = {
     ...base,
     ...(isNewMachine ? UNSEEN : commands && { commands }),
-    // The plug may still feed the old machine, about which the new one's status says nothing.
+    // Automatic switch-off is disabled, because the plug may still feed the old machine, and the new one's
+    // status says nothing about that.
     ...(isNewMachine && old?.plug && { plug: { ...old.plug, autoOff: null } }),
     history:
       old && !isNewMachine
@@ -169,7 +177,10 @@ const keptTrial = (trial: NonNullable<Connection['trial']>, traits: Traits, isNe
 const originOf = (url: string | null) => /^\w+:\/\/[^/?]+/.exec(url ?? '')?.[0];
 const hostOf = (url: string | null) => originOf(url)?.replace(/^\w+:\/\/|:\d+$/g, '');
 
-/** Returns the camera's address, and the names of its login and path. Each that is omitted is kept for the same camera. */
+/**
+ * Returns the camera's address, and the secret names of its login and path. An omitted login or path is kept
+ * only if the camera is the same.
+ */
 function revisedCamera(old: Connection | null, settings: Connect) {
   const { cameraUrl = old?.cameraUrl ?? null, cameraSecret, cameraPathSecret } = settings;
   if (cameraUrl === null) return { cameraUrl, cameraSecretName: null };
@@ -194,7 +205,10 @@ function isSameCamera(old: Connection | null, { url, provenAt }: ConnectionSetti
   );
 }
 
-/** Start options are read at each start. Changing only them keeps the revision, and so the session and any upload. */
+/**
+ * Applies changes to the start options. They are read at each start, so changing only them keeps the
+ * revision, and does not interrupt the session or an upload.
+ */
 function withStartOptions(
   { startOptions: stored, ...revised }: Connection,
   old: Connection | null,
@@ -212,7 +226,10 @@ function withStartOptions(
   };
 }
 
-/** Refuses a second record for one machine. Each would believe that it knows the state of the plate. */
+/**
+ * Refuses a second record for the same machine. Each record would believe that it knows the state of the
+ * plate.
+ */
 function checkUnique(
   draft: Draft,
   id: Id,
@@ -220,7 +237,8 @@ function checkUnique(
   isFirstContact = false,
 ): CommandResult | null {
   const hasSerial = identity !== null && traits.uniqueIdentity;
-  // Swapped addresses are corrected one at a time. Meanwhile, only the record with the right identity connects.
+  // Two printers with different identities may share an address for a while, since swapped addresses are
+  // corrected one at a time. Only the record with the right identity connects.
   const isDistinct = (other: Connection) =>
     identity !== null && other.identity !== null && !looksAlike(other, { identity, marks });
   const isSame = (other: Connection) =>
@@ -323,8 +341,9 @@ const Description = AtGeneration.extend({
 });
 
 /**
- * Pins what is not pinned yet, and adopts the traits of the owner's driver, which an update may have changed. It adds
- * any slots that the record lacks. On first contact, it also fills in the printer's details.
+ * Stores the printer's identity and certificate if none is pinned yet, and the traits of the owner's driver,
+ * which an update may have changed. It adds any slots that the record lacks. On first contact, it also fills
+ * in the printer's details.
  */
 export const identifyPrinter = command({ permission: null }, Description, (draft, body, meta) => {
   const printer = printerAt(draft, body.printer, body.generation);

@@ -11,7 +11,7 @@ import { Machine, Marks, reportedText } from '../machines/schema.ts';
 export const MAX_ADDRESS = 500;
 export const MAX_LOOKALIKES = 10;
 
-/** How a printer names a run. It may leave out either part at any time. */
+/** How a printer names a run. Any report may lack either field. */
 export const RunIdentity = z.object({ file: reportedText().nullable(), runId: reportedText().nullable() });
 export type RunIdentity = Readonly<z.output<typeof RunIdentity>>;
 
@@ -189,7 +189,10 @@ export type Consent = Readonly<z.output<typeof Consent>>;
 
 const ToolMap = z.array(z.strictObject({ tool: Count, slot: Count.min(1) })).readonly();
 
-/** A changer's own map from tools to slots, and the one that a print has `sent` in its place. */
+/**
+ * A filament changer's own map from tools to slots (`before`), and the map that PrintRaft has `sent` in its
+ * place for a print.
+ */
 export const ReplacedMap = z.strictObject({ before: ToolMap, sent: ToolMap });
 export type ReplacedMap = Readonly<z.output<typeof ReplacedMap>>;
 

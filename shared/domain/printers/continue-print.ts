@@ -28,13 +28,13 @@ import { Id } from '../text.ts';
 export const MAX_SPOOL_CHANGES = 32;
 
 /**
- * The new spool must have the rest of the print unreserved. The print takes precedence over jobs that have no assigned
- * spool.
+ * Continues a running print from another spool, which must have enough unreserved filament for the rest. The
+ * print takes precedence over jobs that have no assigned spool.
  */
 export const changeSpool = command(
   { permission: 'prints.control', summary: 'Switch to another spool during a print.' },
   ByPrint.extend({
-    /** Required if the print has several materials and the new spool does not identify one. */
+    /** Required if the print has several materials and the new spool does not show which one is meant. */
     tool: Tool.optional(),
     spool: Id,
     /** Total used from the old spool. */
@@ -103,7 +103,7 @@ export function continueMaterial(draft: Draft, print: Print, material: PrintMate
   const old = print.materials.find(({ tool }) => tool === material.tool) ?? material;
   releasePrint(draft, { materials: [old] });
   const usedMg = to.usedMg ?? (print.chargedByReports ? countedMg(old) : undefined);
-  // Negative if the operator reports less than is counted. The operator's figure wins.
+  // This is negative if the operator reports less than has been counted. The operator's figure wins.
   const unrecordedMg = usedMg === undefined ? old.plannedMg : usedMg - countedMg(old);
   const isUnknown = old.spool === '';
   const onOldSpoolMg = draft.get('spools', old.spool)?.remainingMg ?? Infinity;
@@ -162,7 +162,10 @@ function chooseMaterial(
   return only ?? refuse({ code: 'choiceRequired', params: { job, detail: 'tool' } });
 }
 
-/** Plans up to `mg` on the spools in turn. Stops at one with reservations, since that cannot be used up. */
+/**
+ * Plans up to `mg` on the spools in turn. It stops at a spool with reservations, since such a spool cannot be
+ * used up.
+ */
 function planOnSpools(draft: Draft, mg: number, spools: Iterable<Id>): readonly SpoolReservation[] {
   const reservations: SpoolReservation[] = [];
   let leftMg = mg;

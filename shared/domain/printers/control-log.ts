@@ -1,4 +1,7 @@
-/** Adds a control that was sent straight to a printer to the activity log, perhaps long after it was sent. */
+/**
+ * Logs a control, such as a pause, that was sent directly to a printer. The entry may be made long after the
+ * control was sent.
+ */
 import { z } from 'zod';
 import { Principal } from '../access/permissions.ts';
 import { accept, command } from '../handler.ts';
@@ -17,7 +20,7 @@ export const SentControl = z.object({
   /** The sender is part of the command, so that it is still logged if they have since lost their role. */
   operator: z.string().max(80),
   principal: Principal.optional(),
-  /** The print for which `job.stop` was also submitted, without an answer. */
+  /** The print for which `job.stop` was submitted too, if no answer to that has arrived. */
   stopping: Id.optional(),
 });
 export type SentControl = Readonly<z.output<typeof SentControl>>;

@@ -20,8 +20,8 @@ import { latchingFaults, type MachineStatus } from '../machines/status.ts';
 const MAX_KNOWN_FAULTS = 32;
 
 /**
- * A fault's key. It has one while it lasts and another once it is past, because a printer may name it as a run's reason
- * long after it is over.
+ * A fault's key. A fault has one key while it lasts and another once it is past, because a printer may give
+ * it as the reason for a failed run long after it is over.
  */
 export const faultKey = ({ code, text, past }: Omit<PrinterFault, 'kind'>) =>
   `${past ? 'past' : 'standing'} ${code || text}`;
@@ -46,7 +46,10 @@ export const FaultSighting = z.object({
 });
 export type FaultSighting = Readonly<z.output<typeof FaultSighting>>;
 
-/** Whether `printer.fault` would record anything. A fault that has latched before is news only if it has begun again. */
+/**
+ * Whether `printer.fault` would record anything. A fault that has held the printer before counts only if it
+ * has begun again.
+ */
 export function isNews(printer: ConnectedPrinter, { fault, run, source }: FaultSighting): boolean {
   const { faultRuns, knownFaults } = printer.connection;
   if (run !== null && !faultRuns.includes(run)) return true;
@@ -70,9 +73,9 @@ export function endedFaults(
 }
 
 /**
- * Holds a printer for a fault. Any workstation may report one, so the command names no generation. A held printer keeps
- * its first fault, except that a temperature fault replaces "the firmware stopped", which is all that a history may
- * say.
+ * Holds a printer for a fault. Any workstation may report one, so the command does not check which one owns
+ * the printer. A held printer keeps its first fault, except that a temperature fault replaces a firmware
+ * fault, since a history may only say "the firmware stopped".
  */
 export const latchFault = command({ permission: null }, FaultSighting, (draft, sighting) => {
   const { printer: id, run, source } = sighting;

@@ -108,7 +108,10 @@ export const clearPrinter = command(
   },
 );
 
-/** A delayed or repeated request must not confirm the plate of a later print. */
+/**
+ * Refuses a confirmation that names an earlier print than the last. A delayed or repeated request must not
+ * confirm the plate of a later print.
+ */
 function checkLastPrint(draft: Draft, printer: Printer, after?: Id | null): CommandResult | null {
   const { id, autoDispatch, connection } = printer;
   const isLast =
@@ -120,7 +123,10 @@ function checkLastPrint(draft: Draft, printer: Printer, after?: Id | null): Comm
   return autoDispatch ? refuse({ code: 'printNotNamed', params: { printer: id } }) : null;
 }
 
-/** Ending maintenance implies that the plate is clear, unless the printer is connected. A running print is not affected. */
+/**
+ * Turns maintenance on or off. After it, a manual printer's plate counts as clear, and a connected printer's
+ * has to be confirmed. A running print is not affected.
+ */
 export const maintainPrinter = command(
   { permission: 'printers.manage', summary: 'Turn maintenance mode on or off.', sets: ['printers.state'] },
   ById.extend({ on: z.boolean() }),

@@ -30,8 +30,8 @@ export const looksAlike = (a: Description, b: Description): boolean =>
   a.identity === b.identity && compareMarks(a.marks, b.marks).changed.length === 0;
 
 /**
- * Whether the hardware shows two descriptions to be of one machine. A cloned SD card copies everything else. A printer
- * may speak two protocols, which then have only its network interface in common.
+ * Whether the hardware shows that two descriptions are of the same machine. A cloned SD card copies
+ * everything else. If a printer is connected through two protocols, only its MAC address can match.
  */
 export function isSameMachine(a: Description & Kind, b: Description & Kind): boolean {
   if (a.kind !== b.kind) {
@@ -55,8 +55,8 @@ export const mergeMarks = (pinned: Marks, reported: Marks = NO_MARKS): Marks => 
 });
 
 /**
- * Judges a printer that its driver has accepted as having the pinned identity. It is `unclear` if it leaves out what
- * would tell it from another printer.
+ * Checks the marks of a printer whose driver has accepted its pinned identity. The result is `unclear` if the
+ * report lacks the marks that would tell it from another printer.
  * @param others the shop's other printers of that kind
  */
 export function recognise(
@@ -68,7 +68,8 @@ export function recognise(
   const { same, changed } = compareMarks(pinned.marks, reported.marks);
   if (changed.length === 0)
     return !fitsAnother ? 'same' : pinned.identity === reported.identity ? 'unclear' : 'other';
-  // Matching hardware excuses a new name or a new network interface, but not both: some boards share a serial number.
+  // If the hardware matches, either the name or the network interface may have changed. Both may not, since
+  // some boards share a serial number.
   const isVouchedFor = same.includes('board') || same.includes('macs');
   const isMinor = changed.length === 1 && (changed[0] === 'name' || changed[0] === 'macs');
   return isVouchedFor && isMinor && !fitsAnother ? 'same' : 'other';
@@ -80,7 +81,7 @@ export function isSameEndpoint(url: string, other: string): boolean {
   return endpoint(url) === endpoint(other);
 }
 
-/** Parsing puts the keys in one order. */
+/** A key for comparing traits. Parsing puts their fields in a fixed order. */
 const traitsKey = (traits: Traits) => JSON.stringify(Traits.parse(traits));
 
 type Pins = Pick<Connection, 'identity' | 'fingerprint'> & Readonly<{ marks?: Marks | undefined }>;

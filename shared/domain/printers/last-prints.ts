@@ -3,8 +3,9 @@ import { isUndoneStart } from '../prints/lookup.ts';
 import { byId, type Id } from '../text.ts';
 
 /**
- * Each printer's last ended print, unless it is archived. Compares ids, which follow start order, because the clock may
- * have been set back. An outside print may be recorded after later ones, so it goes by its end.
+ * Each printer's last ended print, unless it is archived. Prints are compared by id, which follows the order
+ * of starting, because the clock may have been set back. A print that was started outside PrintRaft may be
+ * recorded after later ones, so it is compared by its end.
  */
 export function lastPrintsByPrinter(prints: Shop['prints']): ReadonlyMap<Id, Print> {
   const last = new Map<Id, Print>();

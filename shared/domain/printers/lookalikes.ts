@@ -15,7 +15,10 @@ const isLookalike = (a: Connection | null, b: Connection | null): boolean =>
 const lookalikesOf = ({ id, connection }: Printer, printers: readonly Printer[]): Printer[] =>
   printers.filter((other) => other.id !== id && isLookalike(connection, other.connection));
 
-/** Call when a connection's pins have changed, or it was removed. */
+/**
+ * Recomputes each printer's lookalikes. Call this when a connection's identity or marks have changed, or it
+ * has been removed.
+ */
 export function updateLookalikes(draft: Draft, at: number): void {
   const printers = [...draft.all('printers')].sort(inIdOrder);
   for (const printer of printers) {
@@ -34,7 +37,10 @@ function withLookalikes(draft: Draft, printer: Printer): Printer[] {
   return [printer, ...lookalikesOf(printer, [...draft.all('printers')])].sort(inIdOrder);
 }
 
-/** @param recognisedAt when a person recognised the printers, in epoch ms. Null puts their identity in doubt. */
+/**
+ * Puts the printers' identity in doubt, or ends that doubt.
+ * @param recognisedAt when a person recognised the printers, in epoch ms. Null puts their identity in doubt.
+ */
 function setDoubt(draft: Draft, printers: readonly Printer[], recognisedAt: number | null): void {
   const fields = recognisedAt === null ? { identityInDoubt: true } : { identityInDoubt: false, recognisedAt };
   for (const { id, connection } of printers)
@@ -42,7 +48,10 @@ function setDoubt(draft: Draft, printers: readonly Printer[], recognisedAt: numb
       edit(draft, 'printers', id, { connection: { ...connection, ...fields } });
 }
 
-/** Call when a printer has restarted or gone unobserved. Any of its lookalikes may now be at any of their addresses. */
+/**
+ * Call this when a printer has restarted or gone unobserved. It and its lookalikes may have swapped addresses
+ * meanwhile.
+ */
 export function doubtIdentity(draft: Draft, id: Id): void {
   const printer = draft.get('printers', id);
   if (printer?.connection?.lookalikes.length) setDoubt(draft, withLookalikes(draft, printer), null);

@@ -1,6 +1,6 @@
 /**
- * Records the heat that PrintRaft knows of, so that any workstation can judge or end it.
- * See docs/development/printing.md.
+ * Records which heaters PrintRaft has turned on or accepted, so that any workstation can check them or turn
+ * them off. See docs/development/printing.md.
  */
 import { z } from 'zod';
 import { accept, command, edit } from '../handler.ts';
@@ -39,8 +39,9 @@ export const endPreheat = command(
 );
 
 /**
- * Records the owner's reading of the heaters. `after` lists the events in `consent.due` that this reading answers. The
- * heaters that a print has `leftOn` are turned off like a preheat, unless another print takes over.
+ * Records the owner's reading of the heaters. `after` lists the events in `consent.due` that this reading
+ * answers. The heaters that a print has `leftOn` are later turned off like a preheat, unless another print
+ * starts first.
  */
 export const recordConsent = command(
   { permission: null },
