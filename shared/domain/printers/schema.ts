@@ -16,7 +16,7 @@ const Nozzles = z.array(Nozzle).max(16, 'must be at most 16 nozzles');
 const Models = z.array(requiredLine(80)).max(20, 'must be at most 20').transform(distinct);
 const Materials = z.array(MaterialName).max(40, 'must be at most 40 materials').transform(distinct);
 
-/** A person's word on what a slot without a spool holds. */
+/** What a person has said that a slot holds, when it has no spool record. */
 const StatedFilament = z.strictObject({ slot: Count, material: z.string(), colour: z.string() }).readonly();
 
 export const printerFields = {

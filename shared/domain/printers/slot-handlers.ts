@@ -114,8 +114,8 @@ export const setFilament = command(
 );
 
 /**
- * Call after each command. It drops a person's word on a slot once that slot has changed. For a new print, it notes
- * what the slots hold, and which have no spool on purpose.
+ * Forgets what a person said that a slot holds, once that slot has changed. For a new print, it notes what
+ * the slots hold, and which deliberately have no spool. Call this after each command.
  */
 export function reviewSlots(draft: Draft): void {
   for (const { table, id, before } of [...draft.touched()]) {
@@ -133,7 +133,10 @@ export function reviewSlots(draft: Draft): void {
   }
 }
 
-/** Once a print ends whose filament was changed by hand and not in the records, nobody knows what its slot holds. */
+/**
+ * Puts the slot in doubt when a print ends whose filament a person changed without recording it, since nobody
+ * knows what the slot holds now.
+ */
 function doubtAfterChanges(draft: Draft, id: Id): void {
   const print = draft.get('prints', id);
   if (print === undefined || print.outcome === 'running') return;

@@ -1,10 +1,10 @@
 /**
- * Keeps the links between spools and slots in step with what a printer reports.
- * See docs/development/printing.md#preflight.
+ * Keeps the links between spools and slots in step with what a printer reports. See
+ * docs/development/printing.md#preflight.
  *
- * A link follows its tray's label to another slot number, and a tray that gains a spool's tag gets that spool. A tray
- * that is emptied, or reports another tag or filament, puts its spool in doubt, unless that is the arrival of a load
- * that was recorded first.
+ * If a tray gets another slot number, its spool moves with it. A tray that reads a spool's tag is linked to
+ * that spool. A tray that is emptied, or reports another tag or filament, puts its spool in doubt, unless a
+ * person has recorded a load and this change is that spool arriving.
  */
 import { familyOf } from '../filaments/materials.ts';
 import { edit } from '../handler.ts';
@@ -28,12 +28,12 @@ import {
   withFilament,
 } from '../slots/slots.ts';
 
-/** `before` is the same tray in the previous report, which may have given it another number. */
+/** `before` is the same tray in the previous report, where it may have had another slot number. */
 type TrayChange = Readonly<{ before: TrayFacts | undefined; tray: TrayFacts }>;
 
 /**
- * Call once the printer's new trays are stored. Only a change counts, so a printer that was off and still reports an old
- * tag cannot take a spool back.
+ * Updates the links once a printer's new trays are stored. Only changes count, so a printer that was off and
+ * still reports an old tag cannot take a spool back from another printer.
  */
 export function followTrays(draft: Draft, printer: Id, previous: readonly TrayFacts[]): void {
   const { trays = [] } = draft.get('printers', printer)?.connection?.machine ?? {};
@@ -88,7 +88,8 @@ function followTag(draft: Draft, printer: Id, tray: TrayFacts, found: Set<Id>): 
     load(draft, spool.id, printer, tray.slot);
   }
   const link = { ...NO_LINK, accepted: spool.link.accepted };
-  // A changer copies its description from the record, so that cannot confirm an edit of the record.
+  // A changer without RFID copies its description from the spool's record, so its report cannot confirm an
+  // edit of that record.
   const isEdited = isLinked && spool.doubt === 'edited' && rfidOf(tray) === null;
   edit(draft, 'spools', spool.id, { link, doubt: isEdited ? 'edited' : null });
   found.add(spool.id);
@@ -116,7 +117,8 @@ function reviewLink(draft: Draft, spool: Spool, { before, tray }: TrayChange): v
   const hasArrived = link.expected && (before?.loaded === false || isNewTag);
   const isDescribed = reportedContent(tray) !== null;
   const agrees = !disagrees(tray, linked);
-  // An AMS notices filament some seconds before it has read the tag.
+  // An AMS notices filament some seconds before it has read the tag, so a tag on an undescribed tray is not a
+  // replacement.
   const isReplaced =
     isNewTag && (before.tag !== null || (rfidOf(tray) !== null && reportedContent(before) !== null));
   const [oldMaterial, newMaterial] = [before, tray].map(
@@ -147,8 +149,8 @@ function reviewLink(draft: Draft, spool: Spool, { before, tray }: TrayChange): v
 }
 
 /**
- * Call when a tag has left one printer. Another printer may still have an old report of that tag. It is forgotten
- * there, so that it counts as a change if the spool comes back and is reported again.
+ * Call this when a tag has left one printer. Another printer's records may still have an old report of that
+ * tag. It is removed there, so that it counts as a change if the spool comes back to that printer.
  */
 function forgetStaleTag(draft: Draft, tag: string): void {
   for (const { id, connection, loaded } of [...draft.all('printers')].sort(inIdOrder)) {

@@ -58,7 +58,8 @@ export const replaceSpool = command(
     const printer = draft.get('printers', id);
     if (printer === undefined) return notFound('printers', id);
     const print = draft.get('prints', currentPrintId(printer));
-    // An outside print has no plan to continue: its printer's owner follows the slots.
+    // A print that was started outside PrintRaft has no planned materials to continue. Its printer's owner
+    // meters it by slot instead.
     const fed =
       print?.outside === null ? print.materials.filter((material) => isFedBy(material, change)) : [];
     // Loading the print's next colour is not a continuation of the old one.
@@ -126,7 +127,8 @@ function checkChange(
     if (materials.length === 0) return ALREADY_DONE;
   } else {
     const occupant = printer.loaded[slot - 1] ?? null;
-    // A tray's tag may have linked the new spool already, or its sensor unloaded the old one.
+    // The printer may have reported part of the change already: a tag may have linked the new spool, or a
+    // sensor may have unloaded the old one.
     const isRecorded = print?.spoolChanges.some((earlier) => earlier.from === from) ?? true;
     const isUnloaded = old?.printer === null && !isRecorded && (occupant ?? spool) === spool;
     if (occupant !== from && !isUnloaded) return ALREADY_DONE;
@@ -171,8 +173,8 @@ function continuePrint(
 }
 
 /**
- * Like `placeSpool`, but unloads the spool first. The print has reserved it by now, which `placeSpool` would take for
- * printing elsewhere.
+ * Like `placeSpool`, but unloads the spool first. The print has reserved it by now, so `placeSpool` would
+ * refuse it as printing elsewhere.
  */
 function putInSlot(draft: Draft, id: Id, printer: Id, slot: number): CommandResult {
   if (slotOf(draft, id, printer) !== slot) unload(draft, id, '');

@@ -17,7 +17,10 @@ function editMaterials(draft: Draft, printer: Id | null, change: (material: Prin
     setMaterials(draft, print, materials);
 }
 
-/** Gives each material of the running print that has no spool the one that is now known to be in its slot. */
+/**
+ * For each material of the running print that has no spool, adopts the spool that is now known to be in its
+ * slot.
+ */
 export function adoptSpools(draft: Draft, printer: Id): void {
   for (const { tool, spool, slot, weightMg, byHand } of printOn(draft, printer)?.materials ?? []) {
     const state = spool === '' && !byHand ? slotsIn(draft, printer)[(slot ?? 0) - 1] : undefined;
@@ -30,7 +33,10 @@ export function adoptSpools(draft: Draft, printer: Id): void {
   }
 }
 
-/** Call before `next` takes the slot of a spool that has run out. The old spool is still charged all that it had. */
+/**
+ * Adds `next` as the spool on which the print continues. Call this before `next` takes the slot of a spool
+ * that has run out. The old spool is still charged all that it had.
+ */
 export function continueOn(draft: Draft, old: Spool, next: Id): void {
   editMaterials(draft, old.printer, (material) => {
     const spools = [material, ...material.next].map(({ spool }) => spool);

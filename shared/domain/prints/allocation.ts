@@ -9,8 +9,8 @@ import type { Figure, Source } from './usage-schema.ts';
 import { countedMg, mgOn, worstSource } from './usage.ts';
 
 /**
- * If a spool was changed in mid-print and nobody said how much the old one had used, takes that amount from the meter.
- * The meter must have a figure for each spool, and no spool may have been loaded twice.
+ * If a spool was changed in mid-print and nobody said how much the old one had used, takes that amount from
+ * the meter. This works only if the meter has a figure for each spool, and no spool was loaded twice.
  */
 function withMeteredChanges(material: PrintMaterial, metered: readonly Figure[]): PrintMaterial {
   const spools = [...material.earlier, material].map(({ spool }) => spool || null);
@@ -22,7 +22,10 @@ function withMeteredChanges(material: PrintMaterial, metered: readonly Figure[])
   return { ...material, earlier, usedMg: countedMg(material) + sumBy(earlier, 'usedMg') };
 }
 
-/** Collects an ending print's figures. Add each material after its reservations have been released. */
+/**
+ * Collects an ending print's figures. A figure is the filament that one tool took from one spool. Add each
+ * material after its reservations have been released.
+ */
 export class UsageAllocation {
   readonly figures: Figure[] = [];
   readonly #draft: Draft;
@@ -74,7 +77,7 @@ export class UsageAllocation {
       if (n > 0 && leftMg === 0) break;
       const { remainingMg = Infinity, printingMg = 0 } = this.#draft.get('spools', spool) ?? {};
       const onSpoolMg = Math.max(0, remainingMg - (this.#takenMg.get(spool) ?? 0));
-      // Leave the share of any other material that is printing from this spool.
+      // If another material is printing from this spool too, its share stays on the spool.
       const shareMg = Math.min(onSpoolMg, Math.max(plannedMg, onSpoolMg - printingMg));
       const takenMg = Math.min(leftMg, n < next.length ? shareMg : mayOverdraw ? leftMg : onSpoolMg);
       leftMg -= takenMg;

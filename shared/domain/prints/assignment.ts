@@ -37,7 +37,10 @@ export const assignPrint = command(
   },
 );
 
-/** The print with another job, or none. Its rejects were counted for the old job, so they are dropped. */
+/**
+ * The print, assigned to another job or to none. Its rejects were counted for the old job, so they are
+ * dropped.
+ */
 export function withJob(draft: Draft, print: Print, job: Job | null): Print {
   const jobPlate = job && jobPlateWithFile(libraryOf(draft), job, print);
   return {
@@ -88,7 +91,7 @@ export function recountJobs(draft: Draft, before: Print, changed: Print): Print 
     const addedAs = (outcome: Print['outcome']) => added((print) => Number(print.outcome === outcome));
     const running = job.running + addedAs('running');
     const done = job.done + addedAs('done');
-    // A print may turn out to be good after its copy has been printed again.
+    // A print may turn out to be good after its copy has been printed again, so `copies` may have to grow.
     const copies = Math.max(job.copies, done + running);
     const counted = { ...job, running, done, copies, failed: job.failed + addedAs('failed') };
     const losesParts = after.job === id && after.outcome === 'done' && after.rejects.length > 0;

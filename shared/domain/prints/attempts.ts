@@ -1,6 +1,6 @@
 /**
- * Command handlers for prints on connected printers. The owner's reports apply only at the generation and in the
- * state that they name, so a repeated or late report changes nothing.
+ * Command handlers for prints on connected printers. A report from the printer's owner names a connection
+ * generation and a state, and applies only if both still hold. So a repeated or late report changes nothing.
  */
 import { z } from 'zod';
 import { sumBy } from '../../lib/arrays.ts';
@@ -105,7 +105,8 @@ export const advanceAttempt = command(
       if (replacedMap) editConnection(draft, printer.id, { replacedMap });
     }
     if (to === 'printing') forgetFailedStarts(draft, job.id);
-    // The printer no longer shows its last result. The attempt's ending will name the run that has replaced it.
+    // The printer no longer shows its last result. The run that replaces it is recorded when the attempt
+    // ends.
     if (to === 'printing' && printer.connection.shown !== 'nothing')
       editConnection(draft, printer.id, { shown: { file: null, runId: null } });
     const began = print.attempt.began || to === 'printing';
@@ -137,7 +138,10 @@ function release(draft: Draft, job: Job, print: AttemptedPrint, meta: Meta): Com
   return requeueCopy(draft, job, print, meta.at);
 }
 
-/** Lets another print use the confirmation of one that never began. A person's Start permitted only its own print. */
+/**
+ * Frees the plate confirmation of an automatic print that never began, so that another print can use it. When
+ * a person pressed Start, that confirmed the plate only for their own print.
+ */
 function returnConfirmation(draft: Draft, print: AttemptedPrint): void {
   const usedBy = draft.get('printers', print.printer)?.connection?.confirmation?.usedBy;
   if (print.decision !== null && usedBy === print.id)
@@ -157,8 +161,8 @@ export function withdrawUpload(draft: Draft, print: AttemptedPrint): void {
 }
 
 /**
- * Calls off the uploads that `needed` more parts do not call for, newest first. If 4 are needed and two plates of 4 are
- * still being sent, the second is called off.
+ * Calls off the uploads that are not required for `needed` more parts, newest first. If 4 are needed and two
+ * plates of 4 are still being sent, the second is called off.
  */
 export function withdrawUploads(draft: Draft, jobs: readonly Job[], needed: number): void {
   const running = jobs
@@ -184,7 +188,10 @@ const NOT_A_FAILURE: readonly AttemptReason['code'][] = [
   'preflight',
 ];
 
-/** The reasons that say nothing about the job, although a network outage gives them on many printers at once. */
+/**
+ * The reasons that do not count against the job. A network outage would otherwise make it fail on many
+ * printers at once.
+ */
 const NOT_THE_JOBS_FAULT: readonly AttemptReason['code'][] = [
   'unreachable',
   'timeout',
@@ -193,7 +200,10 @@ const NOT_THE_JOBS_FAULT: readonly AttemptReason['code'][] = [
   'historyUnread',
 ];
 
-/** Whether dispatch may go on after a release. The plate is as clear as it was, unless someone has stepped in. */
+/**
+ * Whether auto-start may try again after an attempt was released. The plate is still clear, unless a person
+ * has intervened.
+ */
 function mayTryAgain(
   { settings }: Draft,
   { connection }: ConnectedPrinter,
@@ -221,8 +231,8 @@ export const releaseAttempt = command(
     draft.event = { action: 'print.release', printer: printer.id, note: viewIn(draft, job).name };
     const result = release(draft, job, { ...print, attempt: { ...print.attempt, reason } }, meta);
     if (print.decision === null || isWithdrawn) return result;
-    // Once the job itself is known to be at fault, its other copies that were under way do not count against their
-    // printers.
+    // Once the job itself is known to be the cause, its other copies that were under way do not count against
+    // their printers.
     if (!keepsFailing(job, draft.settings))
       editConnection(draft, printer.id, { failures: printer.connection.failures + 1 });
     if (!NOT_THE_JOBS_FAULT.includes(reason.code))
@@ -231,7 +241,7 @@ export const releaseAttempt = command(
   },
 );
 
-/** Ends an attempt. The copy of a stopped or failed print is still owed, and returns to the queue. */
+/** Ends an attempt. If the print was stopped or has failed, its copy returns to the queue. */
 export const endAttempt = command(
   { permission: null },
   Report.extend({
@@ -240,7 +250,7 @@ export const endAttempt = command(
     reading: Reading.nullish(),
     /** The printer's message about a failure. */
     fault: reportedText().optional(),
-    /** The printer's complaint about an ejection that it carried on from. */
+    /** An error that the printer reported during the ejection, without stopping. */
     complaint: reportedText().optional(),
     /** Whether the console was read during the print but not at its end, so that a complaint may have been missed. */
     lostConsole: z.boolean().optional(),
@@ -248,7 +258,7 @@ export const endAttempt = command(
     endedAt: z.number().optional(),
     /** The time from the end of the last layer to the end of the print, if both were seen. */
     ejectSeconds: Count.optional(),
-    /** The run as the printer showed it, unless it had gone on to another. */
+    /** The run as the printer showed it. Omitted if the printer had already gone on to another run. */
     shown: RunIdentity.nullish(),
   }),
   (draft, ending, meta) => {
@@ -257,9 +267,9 @@ export const endAttempt = command(
     const { printer, job } = subject;
     const reading = ending.reading ?? subject.print.reading;
     const file = subject.print.attempt.fileName;
-    // The owner may have seen nothing of the run but its end.
+    // The run's id may be new here, if the owner saw only the end of the run.
     const runId = subject.print.attempt.runId ?? ending.shown?.runId ?? null;
-    // A person who has called the print a failure knows more about its parts than its position tells.
+    // A print that stopped after its last layer counts as done, unless a person has called it a failure.
     const stoppedAtEnd =
       ending.outcome !== 'done' &&
       reading?.isWhole === true &&
@@ -283,11 +293,12 @@ export const endAttempt = command(
     const outcome = stoppedAtEnd ? 'done' : reported;
     const fault = reported === 'failed' ? ending.fault : undefined;
     const failureReason = fault || (outcome === 'done' && ending.complaint) || '';
-    // The owner's clock may be wrong, and a print without a duration counts as never started.
+    // The end is kept after the start, since the owner's clock may be wrong and a print without a duration
+    // counts as never started.
     const at = Math.max(print.startedAt + 1, Math.min(Math.round(ending.endedAt ?? meta.at), meta.at));
     const refusal = endPrint(draft, { ...print, failureReason }, outcome, {}, { ...meta, at });
     if (refusal !== null) return refusal;
-    // The ending may come from an outbox after the printer's next run has been recorded.
+    // A workstation that was cut off may send this ending after the printer's next run has been recorded.
     const shown = isLastRun(runsOf(draft, printer.id), print) ? ending.shown : null;
     editConnection(draft, printer.id, {
       shown: shown ? toShown({ ...shown, outcome: ending.outcome }) : printer.connection.shown,
@@ -315,7 +326,10 @@ export function renameUpload(draft: Draft, printer: Printer, { at, index }: Meta
   scheduleFileDeletion(draft, printer.id, fileName);
 }
 
-/** Gives up the attempt of a printer that is being disconnected. A person must settle a print that may have started. */
+/**
+ * Gives up the attempt of a printer that is being disconnected. If the print may have started, a person has
+ * to say what became of it.
+ */
 export function abandonAttempt(draft: Draft, print: AttemptedPrint, meta: Meta): void {
   const job = draft.get('jobs', print.job);
   if (job !== undefined && print.attempt.state === 'uploading') release(draft, job, print, meta);
@@ -352,7 +366,10 @@ export const stopPrint = attemptCommand(
   },
 );
 
-/** A person says that a print with an unknown outcome never started. They still have to confirm the plate. */
+/**
+ * Records a person's answer that a print with an unknown outcome never started. They still have to confirm
+ * the plate.
+ */
 export const requeuePrint = attemptCommand(
   'job.requeue',
   'Record that a print with an unknown outcome never started.',

@@ -15,7 +15,7 @@ import { centsPerKgOf, ratesOf } from './prices.ts';
 import { withReportedSpool } from './reports.ts';
 
 /**
- * Stores an ended print with `figures` in place of whatever it was charged so far.
+ * Stores an ended print, and replaces whatever it was charged so far with `figures`.
  * @param before the stored print, or undefined if it is new
  * @param next the print with its outcome, end and duration
  */
@@ -39,7 +39,7 @@ export function bookUsage(
   };
   updatePrintTime(draft, before, print);
   skipLaterIntervals(draft, before, print);
-  // The handler that ends one of our own prints counts its copy.
+  // If PrintRaft started the print, the handler that ends it counts its copy.
   const isCounted = before === undefined || (before.outcome === 'running' && before.outside === null);
   const isRecounted =
     !isCounted && (before.outcome !== print.outcome || before.substitute !== print.substitute);
@@ -48,7 +48,10 @@ export function bookUsage(
   return isRecounted ? recountJobs(draft, before, print) : print;
 }
 
-/** Adds a price and a material to a figure. If the print has charged this spool before, they stay as they were then. */
+/**
+ * Adds a price and a material to a figure. If the print has been charged to this spool before, the earlier
+ * price and material are kept.
+ */
 function priced(draft: Draft, print: Print, figure: Figure, booked: readonly BookedFigure[]): BookedFigure {
   const spool = draft.get('spools', figure.spool);
   const filament = draft.get('filaments', spool?.filament);
@@ -97,7 +100,7 @@ function materialsFrom(planned: readonly PrintMaterial[], usage: readonly Figure
 
 /** Replaces an ended print's figures and duration where `reading` has better ones. */
 export function improveUsage(draft: Draft, stored: Print, reading: Reading): void {
-  // An estimate that was made without the file gives way to one that was made with it.
+  // An estimate that was made with the file replaces one that was made without it.
   const offeredSource = worstSource(reading.usage);
   const isSuperseded = ({ source }: Figure) =>
     stored.reading?.provisional === true &&
@@ -113,7 +116,7 @@ export function improveUsage(draft: Draft, stored: Print, reading: Reading): voi
     const old = print.usage.filter((figure) => figure.tool === tool);
     const offered = reading.usage.filter((figure) => figure.tool === tool);
     const source = worstSource(offered.length > 0 ? offered : reading.usage);
-    // A person's grams may already include a tool that the print does not list.
+    // A new tool is added only if no person has entered grams, since those may already include it.
     if (old.length === 0)
       return !print.usage.some(isStated) && isBetter(source, worstSource(print.usage)) ? offered : [];
     return isBetter(source, worstSource(old)) ? improvedFiguresOfTool(old, offered, source) : old;

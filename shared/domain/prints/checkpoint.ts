@@ -4,8 +4,8 @@ import type { Reading } from './usage-schema.ts';
 import { isUncertain, worstSource } from './usage.ts';
 
 /**
- * A finished print has used the whole file. For a job without a file, an uncertain reading is dropped, since the job's
- * planned weight is better.
+ * The reading to book. A finished print has used the whole file. For a job without a file, an uncertain
+ * reading is dropped, since the job's planned weight is better.
  */
 export function readingWhenEnded({ reading, recordOnly }: Print, isDone: boolean): Reading | null {
   if (reading === null || !isDone) return reading;

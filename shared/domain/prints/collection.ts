@@ -17,7 +17,7 @@ const awaitsClearing = (printer: Printer | undefined) =>
 
 const inStartOrder = (a: Print, b: Print) => a.startedAt - b.startedAt || byId(a.id, b.id);
 
-/** The print that each printer waits to have cleared, whether or not it is for an order. */
+/** The print that is waiting to be cleared on each printer, whether or not it is for an order. */
 export function printsOnPlates({ printers, prints }: Pick<Shop, 'printers' | 'prints'>): Print[] {
   const last = new Map<Id, Print>();
   for (const print of prints.values()) {
@@ -36,14 +36,15 @@ function isOnPlate(draft: Draft, print: Print): boolean {
 }
 
 /**
- * A finished print with an unanswered alarm may have failed, so its parts do not count until a person has looked, even
- * if they have left the plate. Pass only a live print, since Today cannot ask about an archived one.
+ * Whether a finished print has an unanswered alarm. It may have failed, so its parts do not count until a
+ * person has looked, even if they have left the plate. Pass only a live print, since Today cannot ask about
+ * an archived one.
  */
 const awaitsVerdict = (print: Print | undefined) => print?.outcome === 'done' && hasOpenAlarm(print);
 
 /**
- * Sets `collectedAt` once the printer no longer waits to have a print cleared, whatever has ended the wait. Only an undo
- * puts a print back on its plate.
+ * Sets a print's `collectedAt` once its printer no longer waits to be cleared of it, for whatever reason.
+ * Only an undo puts a print back on its plate.
  */
 export function collectPrints(draft: Draft, isUndo: boolean): void {
   const printers = new Set<Id>();
@@ -57,7 +58,7 @@ export function collectPrints(draft: Draft, isUndo: boolean): void {
         if (print.printer === id && print.collectedAt !== null && isOnPlate(draft, print))
           draft.put('prints', { ...print, collectedAt: null });
   }
-  // An outside print can follow another without a change to the printer.
+  // A print that was started outside PrintRaft can follow another without changing the printer's record.
   for (const id of prints) printers.add(draft.get('prints', id)?.printer ?? '');
   if (printers.size === 0) return;
   for (const { id, printer } of draft.find('prints', ON_PRINTERS)) if (printers.has(printer)) prints.add(id);

@@ -75,7 +75,7 @@ export const correctPrint = command(
   },
 );
 
-/** A correction also answers the question of why the print stopped, so that it is not asked again. */
+/** Sets a corrected outcome. This also answers why the print stopped, so that Today does not ask again. */
 function withOutcome(print: Print, outcome: 'done' | Resolution['outcome']): Print {
   if (outcome === 'done') return { ...print, outcome, rejects: [], failureReason: '', resolution: null };
   const isAsked = print.attempt !== null || print.outside !== null;
@@ -113,8 +113,8 @@ export function rebook(
 }
 
 /**
- * Call after each command has been logged. It calls off a replacement that is still being sent to a printer, once the
- * print that it replaces has turned out to be good. Undoing that correction only queues the copy again.
+ * Calls off a reprint that is still being uploaded, if the print that it replaces has turned out to be good.
+ * Call this after each command has been logged, so that undoing the correction only queues the copy again.
  */
 export function withdrawSpareUploads(draft: Draft): void {
   for (const { before, print } of changedOutcomes(draft)) {
@@ -128,8 +128,8 @@ export function withdrawSpareUploads(draft: Draft): void {
 const NOTHING: Figure = { tool: 0, slot: null, spool: null, usedMg: 0, source: 'entered' };
 
 /**
- * Whether a figure is only a marker that a person removed its tool's figures, so that the printer's report cannot bring
- * them back.
+ * Whether a figure only marks that a person removed its tool's figures. The marker keeps the printer's report
+ * from bringing them back.
  */
 export const isRemoved = ({ spool, usedMg, source }: Figure): boolean =>
   spool === null && usedMg === 0 && source === 'entered';

@@ -10,7 +10,10 @@ type Span = Readonly<{ start: number; end: number }>;
 
 const WATTS_PER_MEGAWATT = 1e6;
 
-/** When the machine was working. A duration from the printer or a person can be longer than the shop has watched. */
+/**
+ * When the printer was working. If the printer or a person gives a longer duration than PrintRaft saw, the
+ * span begins earlier.
+ */
 export function printingSpan(print: Print, job: Job | undefined, now: number): Span {
   const until = print.endedAt ?? now;
   const ms = (print.duration ?? durationByClock(print, job, until)).seconds * 1_000;
@@ -19,8 +22,8 @@ export function printingSpan(print: Print, job: Job | undefined, now: number): S
 }
 
 /**
- * An amount times its price, in fractional cents. It is complete if the price is 0, or if the amount is no guess and
- * either has a price or is 0.
+ * An amount times its price, in fractional cents. The result is `complete` if the price is 0, or if the
+ * amount is known and is either priced or 0.
  */
 function costOf(amount: number, isGuess: boolean, price: number | null) {
   const complete = price === 0 || (!isGuess && (price !== null || amount === 0));

@@ -14,7 +14,10 @@ const WARM_UP_SECONDS = 1_800;
 /** When printing began, in epoch ms. The upload does not count. */
 export const printingSince = ({ attempt, startedAt }: Print): number => attempt?.sentAt ?? startedAt;
 
-/** A print's estimate in seconds. One that a person has typed for its job counts, even after the start. */
+/**
+ * A print's estimate in seconds. An estimate that a person has typed for its job wins, even if that was after
+ * the start.
+ */
 export function estimateOf(
   print: Pick<Print, 'estimateSeconds' | 'fileId' | 'plateIndex' | 'outside'> | undefined,
   job: Pick<Job, 'figures'> | undefined,

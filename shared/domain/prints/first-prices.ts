@@ -1,6 +1,6 @@
 /**
- * A print or a shipment without a price takes the first one that is set afterwards, and keeps it. Most are archived by
- * then, so the price is remembered here instead of being copied into them.
+ * A print or a shipment without a price takes the first price that is set afterwards, and keeps it. Most such
+ * records are archived by then, so the price is remembered here instead of being copied into them.
  */
 import type { Entities, Print, Shop, Spool } from '../model.ts';
 import { DEFAULT_SETTINGS, FEE_STORES } from '../settings/schema.ts';
@@ -25,7 +25,7 @@ export const spoolKey = (id: string) => `spool/${id}`;
 export const rateKey = (name: keyof Rates, printer = '') => `${name}/${printer}`;
 export const boughtKey = (part: string) => `part/${part}`;
 export const settingKey = (name: (typeof SHIPPING_SETTINGS)[number]) => `${name}/`;
-/** Without a name, it stands for the whole fee. */
+/** The key of a store's percentage or its fee per order. Without `name`, it is the key of the whole fee. */
 export const feeKey = (store: string, name?: (typeof FEE_FIELDS)[number]) => `fee/${store}/${name ?? ''}`;
 
 function firstCentsPerKg(lookUp: Lookup, { id, filament, totalMg }: Spool): number | null {
@@ -57,7 +57,7 @@ export const rateFor = (shop: Prices, { rates, printer, endedAt }: Print, name: 
 
 /**
  * Notes the prices that the current command has set for the first time.
- * @param isUndo a first price that is undone was a mistake, and is forgotten
+ * @param isUndo if true, a first price that is being undone was a mistake, and is forgotten
  */
 export function rememberFirstPrices(draft: Draft, isUndo: boolean): void {
   const lookUp: Lookup = (id) => draft.get('firstPrices', id);
@@ -66,8 +66,8 @@ export function rememberFirstPrices(draft: Draft, isUndo: boolean): void {
     else if (isUndo && value === null && lookUp(id)?.value === before) draft.remove('firstPrices', id);
   };
   /**
-   * Like `track`, for a shipment's prices. Until a first price is noted, shipments take today's, so a price from an
-   * earlier release is noted before it changes.
+   * Like `track`, for a shipment's prices. Until a first price is noted, shipments use the current one. So a
+   * price that was set in an earlier release is noted before it changes.
    */
   const trackShipped = (id: string, before: number | null, value: number | null) => {
     if (!isUndo && before !== value) track(id, null, before);
@@ -82,7 +82,8 @@ export function rememberFirstPrices(draft: Draft, isUndo: boolean): void {
     } else if (table === 'spools' && before) {
       const after = draft.get(table, id) ?? before;
       if (SPOOL_PRICING.every((field) => after[field] === before[field])) continue;
-      // What the spool's prints have cost so far may depend on the fields that have changed.
+      // The spool's first price per kg may depend on the fields that have changed, so it is stored now, from
+      // the old values.
       const settled = isUndo ? null : firstCentsPerKg(lookUp, before);
       if (settled === null) track(spoolKey(id), priceOf(before), priceOf(after), MG_PER_KG);
       else track(spoolKey(id), null, settled, MG_PER_KG);

@@ -1,4 +1,7 @@
-/** Brings jobs and running prints up to date with their parts. It is not logged, so an undo is followed in the same way. */
+/**
+ * Brings jobs and running prints up to date with their parts. These changes are not logged, so after an undo
+ * they are simply worked out again.
+ */
 import { needsApproval } from '../access/actor.ts';
 import { edit } from '../handler.ts';
 import { withCurrentPlate } from '../jobs/files.ts';
@@ -27,8 +30,10 @@ import { runningPrints } from './lookup.ts';
 import { replan } from './rejects.ts';
 
 /**
- * @param parts those that the command has changed
- * @param isUndo whether the command was an undo, which may give a job a plate that has been replaced or moved since
+ * Updates the jobs of the changed parts.
+ * @param parts the parts that the command has changed
+ * @param isUndo whether the command was an undo, which may give a job a plate that has been replaced or moved
+ * since
  */
 export function followPlates(draft: Draft, parts: ReadonlySet<Id>, meta: Meta, isUndo: boolean): void {
   markUnreviewed(draft, parts, meta);
@@ -59,8 +64,8 @@ function lastView(draft: Draft, job: Job, before: Library, formerPart: Id | null
 }
 
 /**
- * Marks the parts whose plates a submitter has changed as unreviewed. A job for one plate may be printed with any other
- * of its part, or with a slice of its model, so those need approval too.
+ * Marks the parts whose plates a submitter has changed as unreviewed. A job for one plate may be printed with
+ * any other plate of its part, or with a slice of its model, so those need approval too.
  */
 function markUnreviewed(draft: Draft, ids: ReadonlySet<Id>, meta: Meta): void {
   const parts = [...ids].flatMap((id) => draft.get('parts', id) ?? []);
@@ -73,7 +78,7 @@ function markUnreviewed(draft: Draft, ids: ReadonlySet<Id>, meta: Meta): void {
 }
 
 function followOpenJob(draft: Draft, job: Job, next: Job): void {
-  // Other jobs count on a mixed print, so it follows no single part.
+  // A mixed print is left alone, since other jobs count on it too.
   const prints = runningPrints(draft, job).filter(({ members }) => members.length === 0);
   for (const print of prints)
     edit(draft, 'prints', print.id, { parts: entryOf(partOf(draft, print, next.part), print)?.quantity });

@@ -45,7 +45,7 @@ export function runningPrint(draft: Draft, job: Job, requested: Id | undefined):
 
 /** What a print used since its last spool change, including what weighing has already deducted. */
 const Usage = z.object({
-  /** The total. It is split in proportion between the materials that `materials` does not list. */
+  /** The total. What `materials` does not account for is split in proportion between the other materials. */
   usedMg: Mg.optional(),
   materials: perTool(
     z.object({
@@ -61,7 +61,10 @@ const Usage = z.object({
 type Usage = z.output<typeof Usage>;
 type Outcome = Exclude<Print['outcome'], 'running' | 'unknown'>;
 
-/** Returns the usage by tool. By default, a finished print used what was planned and any other what is counted. */
+/**
+ * Returns the usage by tool. Unless a person gives figures, a finished print used what was planned, and any
+ * other print what has been counted so far.
+ */
 function usageByTool(
   print: Print,
   outcome: Outcome,
@@ -99,7 +102,8 @@ export function endPrint(
     stated.usedMg !== undefined || stated.materials?.some((material) => material.tool === tool) === true;
   const sourceOf = (tool: number) =>
     stated.materials?.find((material) => material.tool === tool)?.estimated ? 'estimated' : 'entered';
-  // Nobody has watched a print that its printer lost track of, and its file may have been printed in part.
+  // If PrintRaft lost track of the print, only part of its file may have been printed, so the plan is just an
+  // estimate.
   const isUnwatched = Boolean(print.attempt?.reason) && !print.recordOnly;
   const planned = outcome !== 'done' ? 'unknown' : isUnwatched ? 'estimated' : 'computed';
   const allocation = new UsageAllocation(draft, print);
@@ -129,7 +133,8 @@ export function endPrint(
 
 const endByHand: typeof endPrint = (draft, print, outcome, stated, meta) => {
   const reading = readingWhenEnded(print, outcome === 'done');
-  // The person's answer may come days after the print ended, and after a weighing.
+  // The print ends when the printer was found to have left it, since the person may answer days later, and
+  // after a weighing.
   const at = Math.min(meta.at, Math.max(print.startedAt + 1, print.attempt?.overAt ?? meta.at));
   return endPrint(draft, { ...print, reading }, outcome, stated, { ...meta, at });
 };
@@ -152,7 +157,10 @@ export function discardPrint(draft: Draft, print: Print): void {
   });
 }
 
-/** Limits the files awaiting deletion, so that a printer that refuses every deletion cannot grow its record. */
+/**
+ * The most uploads that may await deletion, so that the record of a printer that refuses every deletion does
+ * not grow for ever.
+ */
 const MAX_OWED_FILES = 100;
 
 const withoutUpload = ({ macros, maxHeightMm, ...kept }: Ejection) => ({ ...kept, addedText: '' });
@@ -188,7 +196,10 @@ function updateJobStatus(draft: Draft, job: Job, at: number): void {
   else draft.put('jobs', { ...job, status: job.running > 0 ? 'Running' : 'Queued' });
 }
 
-/** Counts the bad parts of a mixed print. A number does not say whose parts are bad, so it must be none or all. */
+/**
+ * Counts the bad parts of a mixed print. A number does not say whose parts are bad, so only none or all are
+ * accepted.
+ */
 function finishMixed(
   draft: Draft,
   job: Job,
@@ -224,7 +235,10 @@ export function finishCopy(
   return result;
 }
 
-/** Returns the copy of a print that has just ended to the queue. It gets its reservation back even if that overbooks. */
+/**
+ * Returns the copy of a print that has just ended to the queue. The copy gets its reservation back, even if
+ * that overbooks a spool.
+ */
 export function requeueCopy(draft: Draft, job: Job, print: Print, at: number): CommandResult {
   const next = {
     ...job,
@@ -301,7 +315,7 @@ export const failJob = command(
       closeJob(draft, after, 'Cancelled', meta.at);
       return accept(job.id);
     }
-    // Only its order or its minimum stock can lower how many parts the job makes, so it is put on hold instead.
+    // A job for an order or for stock cannot drop a copy by itself, so it is put on hold instead.
     if (isOwned(job)) return requeueCopy(draft, { ...job, failed: after.failed, held: true }, print, meta.at);
     const next = { ...after, copies: job.copies - 1 };
     releaseWaiting(draft, job);
@@ -311,7 +325,10 @@ export const failJob = command(
   },
 );
 
-/** Ends a print of a cancelled job, or asks its printer to stop. An outside print goes on. Returns a refusal or null. */
+/**
+ * Ends a print of a cancelled job, or asks its printer to stop. A print that was started outside PrintRaft
+ * goes on without the job. Returns a refusal or null.
+ */
 function cancelPrint(draft: Draft, print: Print, usage: Usage, meta: Meta): CommandResult | null {
   if (print.outside !== null) {
     draft.put('prints', withJob(draft, print, null));
@@ -330,7 +347,7 @@ function cancelPrint(draft: Draft, print: Print, usage: Usage, meta: Meta): Comm
   return null;
 }
 
-/** A job on connected printers stays Running until they have all stopped. */
+/** Cancels a job. If it is printing on connected printers, it stays Running until they have all stopped. */
 export const cancelJob = command(
   {
     permission: 'jobs.submit',

@@ -23,13 +23,13 @@ function editHistory(draft: Draft, printer: Id, fields: Partial<Connection['hist
   if (history) editConnection(draft, printer, { history: { ...history, ...fields } });
 }
 
-/** The most entries that may wait while later ones are recorded. */
+/** The most history entries that may be skipped for now while later ones are recorded. */
 const MAX_SKIPPED = 20;
 
 /**
- * Notes that an entry of the printer's history has been recorded. New entries are recorded from the oldest on, and
- * imported ones from the newest on. `skipped` has the keys of earlier entries that must wait, because they may be a
- * live attempt's.
+ * Notes that an entry of the printer's history has been recorded. New entries are recorded oldest first, and
+ * imported ones newest first. `skipped` has the keys of earlier entries that must wait, because they may
+ * belong to an attempt that is still open.
  */
 export function advanceHistory(
   draft: Draft,
@@ -56,9 +56,10 @@ export function countFile(draft: Draft, printer: Id, count: FileCount): void {
 }
 
 /**
- * Records that the owner has seen what the history held before the printer was connected (`baseline` and `counts`), has
- * finished an import (`importedSince`), or has recorded every run that ended before a position of the journal
- * (`readUpTo`).
+ * Records the owner's progress in reading a printer's history:
+ * - `baseline` and `counts`: what the history held before the printer was connected.
+ * - `importedSince`: an import has finished.
+ * - `readUpTo`: every run that ended before this position of the journal has been recorded.
  */
 export const markHistory = command(
   { permission: null },

@@ -11,7 +11,10 @@ import { settingsOf } from '../settings/schema.ts';
 type Records = Pick<Shop, 'spools' | 'filaments' | 'printers' | 'settings' | 'parts' | 'files'> &
   Readonly<{ meanPrices?: Map<string, number | null> }>;
 
-/** For pricing many jobs in a shop that does not change meanwhile. Each material is then priced once. */
+/**
+ * Adds a cache of prices to a shop, so that each material is priced once for many jobs. The shop must not
+ * change meanwhile.
+ */
 export const withMeanPrices = <S extends Records>(shop: S): S => ({ ...shop, meanPrices: new Map() });
 
 const WATTS_PER_MEGAWATT = 1e6;
@@ -38,7 +41,7 @@ export function meanCentsPerKg(shop: Records, entry: JobMaterial): number | null
 const times = (a: number | null, b: number | null) =>
   a === 0 || b === 0 ? 0 : a === null || b === null ? null : a * b;
 
-/** Sums fractional cents, of which null is unknown. */
+/** Sums amounts in fractional cents. A null amount is unknown, and makes the total incomplete. */
 function total(amounts: readonly (number | null)[]) {
   const cents = sumBy(amounts, (amount) => Math.round(amount ?? 0));
   const complete = !amounts.includes(null);

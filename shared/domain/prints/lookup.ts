@@ -42,7 +42,10 @@ export const changedOutcomes = (draft: Draft): Readonly<{ before: Print; print: 
     return print.outcome === before.outcome ? [] : { before, print };
   });
 
-/** The printer's running print that a Spoolman report may be about. An outside run takes precedence over an attempt. */
+/**
+ * The printer's running print that a Spoolman report may be about. A run that was started at the printer
+ * takes precedence over PrintRaft's own attempt.
+ */
 export function printUnderWay(
   printer: Printer | undefined,
   printOf: (id: OptionalId) => Print | undefined,

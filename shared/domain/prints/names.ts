@@ -10,11 +10,12 @@ const FILE_EXTENSION = /(?:\.(?:b?gcode|bgc|gco|gx?|3mf|ufp|gz))+$/i;
 const UPLOAD_SUFFIX = /-P-\d{4,}-[0-9a-z]+(?=\.[\w.]+$)/;
 
 /**
- * A printer's name for a run as a person knows it: without folders, URL escapes, the suffix of an upload, or a slicer's
- * settings. A name that no slicer has added to is somebody's choice, and keeps its spelling.
+ * Turns a printer's name for a run into the name that a person knows: without folders, URL escapes, an
+ * upload's suffix or a slicer's settings. If no slicer has added to the name, somebody chose it, and it keeps
+ * its spelling.
  */
 export function runName(reported: string): string {
-  // A title, such as "1/4 inch adapter", is no path.
+  // Only a file name is treated as a path. A title such as "1/4 inch adapter" keeps its slash.
   const file = FILE_EXTENSION.test(reported)
     ? unescaped(reported.split(/[/\\]/).at(-1) ?? reported).replace(UPLOAD_SUFFIX, '')
     : reported;
@@ -33,8 +34,9 @@ function unescaped(name: string): string {
 }
 
 /**
- * A print's name: that of its part, or else the printer's for it, or else its job's. Empty if there is none.
- * @param part the part of its plate, for a print whose job has none
+ * A print's name: its part's name, or else the name that the printer reported, or else its job's. Empty if
+ * there is none.
+ * @param part the part of its plate, for a print whose job has no part
  */
 export function printName(
   { outside }: Pick<Print, 'outside'>,

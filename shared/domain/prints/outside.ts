@@ -1,4 +1,7 @@
-/** Prints that PrintRaft did not start: from a slicer, the printer's own web page or its panel. */
+/**
+ * Records outside prints: those that were started from a slicer, or on the printer's own web page or panel,
+ * and not by PrintRaft.
+ */
 import { z } from 'zod';
 import { distinct, sumBy } from '../../lib/arrays.ts';
 import { SECOND_MS } from '../../lib/time.ts';
@@ -27,12 +30,12 @@ import { FileDetails, Sighting } from './sighting-schema.ts';
 
 /** The number of prints without a job that stay in the live table, which every client holds. */
 export const RECENT_OUTSIDE_PRINTS = 200;
-/** Beyond those, this many prints of each printer stay live while its history has yet to list them. */
+/** In addition, up to this many prints of each printer stay live until they are found in its history. */
 const MAX_UNLISTED_PRINTS = 50;
 /** Two sightings of one run may differ by this much about when it ended. */
 const SAME_TIME_MS = 60_000;
 
-/** Records what a printer `shows` now, apart from a live attempt's run. */
+/** Records what a printer `shows` now. This is not used for the run of PrintRaft's own open attempt. */
 export const recordRun = command(
   { permission: null },
   Sighting.extend({ printer: Id, generation: Count, shows: z.enum(['run', 'result', 'nothing']) }),
@@ -55,8 +58,8 @@ export const recordRun = command(
 );
 
 /**
- * Records a run that is over, from an outbox or from the printer's history. Any workstation may send it, any number of
- * times, and however late.
+ * Records a run that is over, from a workstation that was cut off or from the printer's history. Any
+ * workstation may send it, any number of times, and however late.
  */
 export const recordPastRun = command(
   { permission: null },
@@ -74,7 +77,7 @@ export const recordPastRun = command(
     const { print: known, next } = align(runs, reported, at);
     const { historyKey: key, endedAt = at } = reported;
     if (key) advanceHistory(draft, id, { key, endedAt, skipped }, imported);
-    // An upload is deleted after its print.
+    // An upload's file is not counted, since it is deleted after its print.
     if (successes !== undefined && !known?.attempt)
       countFile(draft, id, { file: reported.file ?? '', successes });
     if (known && (imported || isSplit(runs, known, reported))) return accept(id);
@@ -95,7 +98,9 @@ export const recordPastRun = command(
 const endsBefore = (last: Print | undefined, { endedAt }: Sighting, at: number) =>
   last?.endedAt ? (endedAt ?? at) <= last.startedAt && last.endedAt < at : false;
 
-/** A sighting whose clock was wrong, reduced to a result that was found now. Only its length is kept. */
+/**
+ * Turns a sighting whose clock was wrong into a result that was found just now. Only its duration is kept.
+ */
 function asResult(last: Print | undefined, sighting: Sighting, at: number): Sighting {
   const { endedAt = at, startedAt = endedAt } = sighting;
   return {
@@ -106,7 +111,10 @@ function asResult(last: Print | undefined, sighting: Sighting, at: number): Sigh
   };
 }
 
-/** Whether the rest of the run is already another print, because a restart was taken for a new run. */
+/**
+ * Whether the rest of the run is already recorded as another print, because a restart was taken for a new
+ * run.
+ */
 function isSplit(runs: readonly Print[], print: Print, sighting: Sighting): boolean {
   const { historyKey, runId, file, endedAt = 0 } = sighting;
   const rest = runs[runs.indexOf(print) + 1];
@@ -124,7 +132,8 @@ function checkedReading(
   { print, historyKey, reading, order, next, startedAt = 0, endedAt = 0 }: Sighting,
 ): Reading | null {
   if (print || historyKey || !reading) return reading ?? null;
-  // That workstation did not know that the printer's file has a snippet either, so its positions in the file are wrong.
+  // If the upload had a snippet added, that workstation did not know it, so its positions in the file are
+  // wrong.
   if (known.attempt?.ejection?.addedBytes) return null;
   const loaded = draft.get('printers', known.printer)?.loaded ?? [];
   const { rows } = journalOf(draft, known.printer);
@@ -141,16 +150,16 @@ function checkedReading(
   const usage = reading.usage.map((figure) =>
     isStale(figure) ? { ...figure, source: worstSource([figure, { source: 'estimated' }]) } : figure,
   );
-  // The owner may read the track again.
+  // The track is marked too, since the owner may evaluate it again later.
   const track = reading.track && { ...reading.track, inDoubt: true };
   return { ...reading, usage, ...(track && { track }) };
 }
 
-/** @param next by default, a run that has yet to begin */
+/** The run before `next`, or the last run if `next` is omitted. */
 const runBefore = (runs: readonly Print[], next?: Print): Print | undefined =>
   next ? runs[runs.findIndex(({ id }) => id === next.id) - 1] : runs.at(-1);
 
-/** Limits an estimated start time, which cannot lie before the end of the previous run. */
+/** Limits an estimated start time, so that it is not before the end of the previous run. */
 function startOf(previous: Print | undefined, startedAt: number, until: number): number {
   const freeAt = previous?.endedAt ?? until;
   return Math.max(0, Math.round(Math.min(until, Math.max(startedAt, freeAt < until ? freeAt : 0))));
@@ -227,7 +236,7 @@ function endRun(draft: Draft, before: Print, sighting: Sighting, at: number): vo
   const isExternal = draft.get('printers', before.printer)?.connection?.external?.print === before.id;
   const isRunning = before.outcome === 'running';
   if (isExternal) editConnection(draft, before.printer, { external: null });
-  // Only the attempt's own ending settles it.
+  // A running attempt is ended only by `print.end` or by a person.
   if (isRunning && before.attempt !== null) return;
   let print = withDetails(identify(before, sighting), details);
   if (print.run && (isExternal || print.run.recordedAt === null))
@@ -279,7 +288,7 @@ const asDone = (print: Print): Print =>
 
 function withDetails(print: Print, details: FileDetails | null | undefined): Print {
   if (!details || print.outside === null) return print;
-  // A workstation that lacks the file knows no better than one that has read it.
+  // Details without weights come from a workstation that lacks the file, and must not replace known ones.
   if (details.weights.length === 0 && print.materials.some(({ weightMg }) => weightMg > 0)) return print;
   const { weights, estimateSeconds, parts, fileId, plateIndex } = details;
   const unused = { spool: '', slot: null, plannedMg: 0, usedMg: 0, earlier: [], next: [] };
@@ -303,8 +312,8 @@ function withDetails(print: Print, details: FileDetails | null | undefined): Pri
 }
 
 /**
- * The time by which prints are archived. A later sighting can match only a live print, so a print that was recorded
- * late stays live as long as any other.
+ * The time that sorts prints for archiving. A later sighting can match only a live print, so a print that was
+ * recorded late stays live as long as any other.
  */
 const archiveOrder = ({ outside, run, endedAt }: Print) =>
   (outside?.imported ? endedAt : (run?.recordedAt ?? endedAt)) ?? 0;
@@ -312,7 +321,7 @@ const archiveOrder = ({ outside, run, endedAt }: Print) =>
 function archiveOldPrints(draft: Draft): void {
   const ended = [...draft.printsOf(null)].filter(({ outcome }) => outcome !== 'running');
   const oldestFirst = ended.sort((a, b) => archiveOrder(a) - archiveOrder(b) || byId(a.id, b.id));
-  // Once a print is archived, its entry in the history would be taken for another run.
+  // Such prints are kept live, because the history entry of an archived print would be taken for a new run.
   const isUnlisted = ({ printer, run }: Print) =>
     !run?.historyKey && Boolean(draft.get('printers', printer)?.connection?.history.keys);
   const unlisted = Map.groupBy(oldestFirst.filter(isUnlisted), ({ printer }) => printer);
@@ -346,7 +355,8 @@ function recordReading(draft: Draft, print: Print, reading: Reading): void {
   // The file or the history may show only now that the last layer was finished.
   if (reading.isWhole && !last?.isWhole && isUnresolved(print) && !print.reviewed)
     return recordReading(draft, bookUsage(draft, print, asDone(print), print.usage), reading);
-  // The file, once it is read, may show that a counter was wrong.
+  // A reading with the file replaces one without it even if its source is worse, since the file may show that
+  // a counter was wrong.
   const isRevised = last?.provisional === true && !reading.provisional;
   const isWorse = last !== null && isBetter(worstSource(last.usage), worstSource(reading.usage));
   const isOutdated =
@@ -355,7 +365,8 @@ function recordReading(draft: Draft, print: Print, reading: Reading): void {
   const isBehind = reading.track?.hasGap && reading.track.checkpoints < (last?.track?.checkpoints ?? 0);
   if (isCheckpoint || isBehind) return;
   if (isOutdated || (isWorse && !isRevised)) {
-    // The reading's sender lacked the file but saw the run without a gap, so the owner evaluates its track again.
+    // The reading's sender lacked the file, but saw the run without a gap. Its track is kept for the owner to
+    // evaluate again.
     const { track } = reading;
     if (reading.provisional && track?.hasGap === false && !track.inDoubt && last.track?.hasGap)
       edit(draft, 'prints', print.id, { reading: { ...last, track, provisional: true } });

@@ -13,8 +13,9 @@ import { disputedSpools } from './reports.ts';
 import { isUncertain, mgOn, usageBySpool, worstSource } from './usage.ts';
 
 /**
- * Posts the prints that the command has changed. Each replaces its own rows, so this can be repeated. `apply` calls it
- * after each command, and a handler needs to only if it goes on to read a spool's weight.
+ * Writes the journal and ledger rows of the prints that the command has changed. Each print replaces its own
+ * rows, so this can be repeated. `apply` calls it after each command. A handler needs to call it only if it
+ * goes on to read a spool's weight.
  */
 export function postPrints(draft: Draft): void {
   for (const { table, id, before } of [...draft.touched()]) {
@@ -24,7 +25,7 @@ export function postPrints(draft: Draft): void {
     if (stored.endedAt !== before?.endedAt) placeRun(draft, stored);
     else if (stored.attempt?.began && before.attempt?.began === false) putLast(draft, stored);
     const print = storePlace(draft, before, stored);
-    // An earlier call may have posted figures that have been replaced since.
+    // An earlier call in this command may have charged a spool that the print no longer uses.
     const posted = draft.touched().flatMap((change) => (change.table === 'ledgers' ? change.id : []));
     for (const spool of distinct([...spoolsOf(print), ...(before ? spoolsOf(before) : []), ...posted]))
       post(draft, spool, before, print);
@@ -49,11 +50,15 @@ function doubtOf(print: Print): WeightDoubt | undefined {
   return disputedSpools(print).length > 0 ? 'reported' : undefined;
 }
 
-/** Whether a print that was left to its printer's reports has ended without one about a spool that fed it. */
+/**
+ * Whether a print that should be charged by its printer's Spoolman reports has ended without any report for a
+ * spool that it used.
+ */
 function isUnreported(print: Print, { id, rows }: Ledger): boolean {
   const { chargedByReports, outcome, span, startedAt } = print;
   if (!chargedByReports || outcome === 'running' || mgOn(usageBySpool(print), id) === 0) return false;
-  // A report that joins an earlier row moves only its time.
+  // The time is checked too, since a report that is added to an earlier row changes that row's time but not
+  // its position.
   return !rows.some((row) => row.kind === 'use' && (row.position > (span?.from ?? 0) || row.at > startedAt));
 }
 
@@ -72,15 +77,15 @@ export function placeRun(draft: Draft, print: Print, next?: Print): void {
   if (old?.at === at && old.isRunning === isRunning) return;
   const position = nextPosition(draft);
   const start = old?.start ?? (next && startBefore(draft, next)) ?? position;
-  // The owner would have recorded an outside run that had begun when it last read the printer.
+  // An outside run began after the owner last read the printer, or the owner would have recorded it then.
   const from =
     old?.from ?? print.span?.from ?? (print.outside ? Math.min(start, journal.readUpTo) : position);
   putRow(draft, { kind: 'run', id, position, start, from, at, printer, spool: null, mg: 0, isRunning });
 }
 
 /**
- * A `start` that sorts just before a run's, and after that of the run before. Runs with the same `start` are in the
- * order of their ids.
+ * A `start` that sorts just before this print's run, and after the run before it. Runs with the same `start`
+ * are in the order of their ids.
  */
 function startBefore(draft: Draft, { id, printer }: Print): number | undefined {
   const { rows } = journalOf(draft, printer);
@@ -93,8 +98,8 @@ function startBefore(draft: Draft, { id, printer }: Print): number | undefined {
 }
 
 /**
- * Moves a print to the end of its printer's runs. An upload that the printer reports only now has followed every run
- * that was recorded since its start was sent.
+ * Moves a print to the end of its printer's runs. If the printer reports an upload's run only now, it came
+ * after every run that was recorded since the start was sent.
  */
 function putLast(draft: Draft, { id, printer }: Print): void {
   const row = runIn(journalOf(draft, printer).rows, id);
@@ -136,14 +141,16 @@ function post(draft: Draft, spool: Id, before: Print | undefined, print: Print):
   const doubt = ofPrint ?? (isUnreported(print, ledger) ? 'reported' : undefined);
   if (old === undefined && mg === beforeMg && (doubt === undefined || span === null)) return;
   const at = endedAt ?? startedAt;
-  // Earlier releases took their positions from the clock, and the counter has continued above those.
+  // A print from an earlier release has no position, so its time is used. Those releases took positions from
+  // the clock, and the counter has continued above them.
   const position = span?.to ?? old?.position ?? at;
   const from = span?.from ?? old?.from ?? at;
   const isRunning = endedAt === null;
   const place = { position, from, at, printer: null, spool };
   const row: RunRow = { kind: 'run', id, ...place, mg, isRunning, ...(doubt && { doubt }) };
   if (isSameValue(row, old)) return;
-  // The print's old figure is part of the opening balance, and becomes a row again.
+  // The print's old row has been folded into the opening balance. It is taken back out, since the print gets
+  // a row again.
   if (old === undefined && beforeMg > 0) {
     const openingMg = ledger.openingMg + mgAfter(ledger.openingWeighing, { ...row, mg: beforeMg });
     draft.put('ledgers', { ...ledger, openingMg });

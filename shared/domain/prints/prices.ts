@@ -5,7 +5,7 @@ import type { Rates } from './usage-schema.ts';
 
 export const MG_PER_KG = 1e6;
 
-/** In fractional cents. Null if neither the spool nor its filament has a price. */
+/** A spool's price per kg, in fractional cents. Null if neither the spool nor its filament has a price. */
 export function centsPerKgOf(spool: Spool | undefined, filament: Filament | undefined): number | null {
   if (spool === undefined || filament === undefined) return null;
   if (spool.priceCents !== null) return (spool.priceCents * MG_PER_KG) / spool.totalMg;
@@ -22,7 +22,7 @@ export const ratesOf = (printer: Printer | undefined, settings: Settings): Rates
 
 export const MILLICENTS_PER_CENT = 1_000;
 
-/** What one of a bought part costs. Null if it has no price. */
+/** What one piece of a bought part costs. Null if it has no price. */
 export function unitMillicentsOf(part: Part | undefined): number | null {
   const { priceCents = null, packSize = 1 } = part?.bought ?? {};
   return priceCents === null ? null : Math.round((priceCents * MILLICENTS_PER_CENT) / packSize);

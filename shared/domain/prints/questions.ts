@@ -4,7 +4,10 @@ import { isBetter, worstSource } from './usage.ts';
 import { disputedSpools } from './reports.ts';
 import type { UsageQuestion } from './usage-schema.ts';
 
-/** A print that was recorded by hand raises a question only if a Spoolman client disputes it. */
+/**
+ * The open questions about a print. One that was recorded by hand has a question only if a Spoolman client
+ * reported another spool.
+ */
 export function usageQuestions(print: Print): UsageQuestion[] {
   const { outcome, usage, attempt, outside, reviewed, withoutSpool } = print;
   const hasRun = outside !== null || (attempt !== null && usage.length > 0);

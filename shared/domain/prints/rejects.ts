@@ -135,7 +135,8 @@ export function setArchivedRejects(draft: Draft, job: Job, rejectedParts: number
 
 /**
  * Counts the parts of a print that has just finished.
- * @param before the job as it was. If it was on hold, it still is if bad parts keep it open.
+ * @param before the job before the print finished. If it was on hold and bad parts keep it open, it stays on
+ * hold.
  */
 export function finishParts(
   draft: Draft,
@@ -211,8 +212,8 @@ export function replan(draft: Draft, job: Job, changed: Job, at: number): Comman
 }
 
 /**
- * The job without any printer or spool that it can no longer have. Otherwise, reopening it for bad parts could be
- * refused.
+ * The job without any assigned printer or spool that it can no longer use. Otherwise, reopening it for bad
+ * parts could be refused.
  */
 function withoutUnavailable(draft: Draft, job: JobView): JobView {
   const printer = draft.get('printers', job.printer);

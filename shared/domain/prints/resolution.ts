@@ -16,8 +16,8 @@ import { liftFailureHold } from './trouble.ts';
 import { otherJobsOn } from './members.ts';
 
 /**
- * Whether a printer has reported that the print stopped early, and nobody has answered. Ending a print by hand counts
- * as an answer.
+ * Whether a printer has reported that the print stopped early, and nobody has said what to do about it.
+ * Ending a print by hand counts as saying so.
  */
 export function isUnresolved(print: Print): boolean {
   const { outcome, resolution, rejects, outside, attempt } = print;
@@ -60,7 +60,10 @@ function resolveAs(outcome: Resolution['outcome'], summary: string) {
   });
 }
 
-/** Holds the job at once, so that no other copy starts while the print is stopping. On a mixed plate, that is every member's. */
+/**
+ * Puts the print's job on hold at once, so that no other copy starts while the print is stopping. For a mixed
+ * plate, it holds every member's job.
+ */
 function holdJobOf(draft: Draft, print: Print): void {
   for (const job of [draft.get('jobs', print.job), ...otherJobsOn(draft, print)])
     if (job?.completedAt === null && (!job.held || keepsFailing(job, draft.settings)))
@@ -77,7 +80,10 @@ export const cancelPrint = resolveAs(
   'Like `fail`, for a print that is stopped although nothing went wrong. A failure that the printer reports remains one.',
 );
 
-/** Call after each command. An answer about a running print takes effect when that ends, in whatever way. */
+/**
+ * Applies the answers that were given while a print was still running, once it has ended. Call this after
+ * each command.
+ */
 export function carryOutResolutions(draft: Draft): void {
   for (const { table, id, before } of draft.touched())
     if (table === 'prints' && before?.outcome === 'running') carryOut(draft, id);

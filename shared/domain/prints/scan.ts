@@ -45,7 +45,7 @@ export const scanFile = command(
       if (summary.hotendsUnread) {
         if (!scanned.hotendsUnread) replace(withHotends(summary, scanned));
       } else if (summary.scan === undefined) {
-        // A plate that was only read again has no scan.
+        // A plate whose summary was only read again comes without a scan.
         if (scanned.scan === undefined) continue;
         replace(scanned);
         followScan(draft, id, summary, scanned);
@@ -71,8 +71,8 @@ function withHotends({ hotendsUnread, ...plate }: Plate, read: Plate): Plate {
 }
 
 /**
- * Stores the mesh of a project that an earlier release did not read. If slicing loses something of it, nobody has been
- * told yet, so its slices wait for a person again.
+ * Stores the mesh of a 3MF project that an earlier release did not read. If slicing loses part of the
+ * project, such as its painting, nobody has been told yet, so its slices need approval again.
  */
 function recordMesh(draft: Draft, id: Id, mesh: Mesh): void {
   const file = draft.get('files', id);
@@ -88,8 +88,8 @@ function recordMesh(draft: Draft, id: Id, mesh: Mesh): void {
 }
 
 /**
- * The scanned figure in place of the summary's. A figure that differs from the summary's was typed by a person, and
- * stays.
+ * Replaces a figure from the slicer's summary with the scanned one. A figure that differs from the summary's
+ * was typed by a person, and stays.
  */
 const follow = <T>(value: T, summary: T | null, scanned: T | null): T =>
   value === summary ? (scanned ?? value) : value;

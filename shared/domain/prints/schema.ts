@@ -58,7 +58,10 @@ export const ATTEMPT_STATES = ['uploading', 'starting', 'printing', 'unknown', '
 const Attempt = z.strictObject({
   /** Never returns to `uploading`, and only `uploading` leads to `starting`, so at most one start is sent. */
   state: z.enum(ATTEMPT_STATES),
-  /** Changes only with the owner, in `uploading`. No other attempt has it. Its extension is the format that is uploaded. */
+  /**
+   * It changes only if the printer gets a new owner during `uploading`. No other attempt has the same name.
+   * Its extension is the format that is uploaded.
+   */
   fileName: z.string().meta({ description: 'The unique name of the upload.' }),
   /** Null until the printer has reported the print with an id. Never null again. */
   runId: z.string().nullable().meta({ description: "The printer's own id for the print." }),
@@ -100,7 +103,10 @@ const Outside = z.strictObject({
   imported: z.literal(true).optional().meta({ description: 'It ran before the printer was connected.' }),
 });
 
-/** How much is known of when a run took place: its `end`, only that it was under way from its `start`, or just a `result`. */
+/**
+ * How much is known about when a run took place: `end` if its end was seen, `start` if it was only seen under
+ * way, and `result` if only its result was found.
+ */
 export const Seen = z.enum(['result', 'start', 'end']);
 
 /** What tells a print's run from the printer's others. */
@@ -125,13 +131,18 @@ export type Resolution = Readonly<z.output<typeof Resolution>>;
 /** `from` is null if the old spool was not known. */
 const SpoolChange = z.strictObject({ slot: Count.nullable(), from: z.string().nullable(), to: z.string() });
 
-/** The positions in the log between which a run took place, and the spools that were in its printer meanwhile. */
+/**
+ * The journal positions between which a run took place, and the spools that were in its printer meanwhile.
+ */
 const Span = z.strictObject({ from: z.number(), to: z.number(), spools: z.array(z.string()).readonly() });
 
-/** `mayFill` is false if the records knew the spool to be somewhere else, or in this printer already. */
+/**
+ * A spool that a Spoolman client named during a print. `mayFill` says that it may be in a slot without a
+ * recorded spool. It is false if the records had the spool somewhere else, or in this printer already.
+ */
 const ReportedSpool = z.strictObject({ spool: z.string(), mayFill: z.boolean() });
 
-/** What a cleared print has put into orders and stock of one part. */
+/** What a cleared print has added to orders and stock, for one part. */
 const Output = z.strictObject({
   member: Count.optional().meta({ description: "For a mixed plate, a position in the print's `members`." }),
   part: z.string().nullable(),
@@ -319,7 +330,7 @@ const PriceCorrection = z.strictObject({
   at: z.number(),
   wrong: z.number(),
   right: z.number(),
-  /** For a store's fee: which of its two terms was wrong, and what the other was. */
+  /** For a store's fee: whether its percentage or its fee per order was wrong, and the value of the other. */
   fee: z.strictObject({ name: z.enum(['percent', 'perOrderCents']), otherTerm: z.number() }).optional(),
 });
 export type PriceCorrection = Readonly<z.output<typeof PriceCorrection>>;

@@ -1,4 +1,7 @@
-/** What is reported about a run. Live reports, outboxes and the printer's history may each report the same run. */
+/**
+ * A sighting is one report of a run. The same run may be reported live, late by a workstation that was cut
+ * off, and by the printer's history.
+ */
 import { z } from 'zod';
 import { MAX_TOOLS } from '../files/schema.ts';
 import { reportedText } from '../machines/schema.ts';
@@ -30,8 +33,9 @@ export const Sighting = z.object({
   /** The entry's key, if the witness is the printer's history. */
   historyKey: reportedText(2_000).nullish(),
   /**
-   * The run's `index` among the runs of its file, from 0, since print `after`: the last that the witness knew to have
-   * ended. A witness that was cut off or asleep may be wrong about the time, but not about this.
+   * Where the run stands in the witness's own order: it is run number `index` of its file, from 0, since the
+   * print `after`, which is the last that the witness knew to have ended. A witness that was cut off or
+   * asleep may be wrong about the time, but not about this.
    */
   order: z.object({ after: z.string(), index: Count }).optional(),
   /**

@@ -139,7 +139,7 @@ function newAttempt(
       .replace(/(?:\.gcode)?\.\w+$/i, '')
       .slice(0, 24)
       .match(/[A-Za-z0-9]+/g) ?? [];
-  // Text can be added to a 3MF, but binary G-code and a UFP are unpacked for that.
+  // A snippet can be added to a 3MF, but binary G-code and a UFP have to be unpacked to plain G-code first.
   const extension = uploadFormat(traits, hasSnippet && format !== '3mf' ? 'gcode' : format) ?? format;
   const fileName = `${[...words, print, Math.floor(at).toString(36)].join('-')}.${extension}`;
   return {
@@ -212,7 +212,10 @@ export function checkStart(
 
 const REFUSED_IN_V1: ReadonlySet<BlockerCode> = new Set(['busy', 'retired', 'noSpool', 'shortfall', 'grams']);
 
-/** `/api/v1` only keeps records. Like the original system, it asks for no more than a free printer and enough filament. */
+/**
+ * Like `checkStart`, for `/api/v1`. That API only keeps records, so it requires no more than a free printer
+ * and enough filament.
+ */
 function checkRecord(job: Job, printer: Printer, checked: Preflight): CommandResult | null {
   const blockers = checked.blockers.filter(({ code }) => REFUSED_IN_V1.has(code));
   return checkStart(job, printer, { ...checked, blockers }, {});
@@ -232,13 +235,14 @@ function mountSpools(
       unload(draft, draft.get('printers', printer.id)?.loaded[loadInto - 1], '');
       load(draft, spool.id, printer.id, loadInto);
     }
-    // Another printer must not start with a spool that is about to be fetched.
+    // A spool that a person will load during this print is taken out of an idle printer, so that no print
+    // starts on it there.
     const isIdleElsewhere = spool?.printer && spool.printer !== printer.id && spool.printingMg === 0;
     if (mapped.byHand && isIdleElsewhere) unload(draft, spool.id, '');
     return { ...mapped, spool: mapped.spool ?? '', usedMg: 0, earlier: [] };
   });
   const current = materials.flatMap(({ spool, byHand }) => (byHand ? [] : spool));
-  // A spool that is only needed after a run-out gives up its slot as a last resort.
+  // A spool that is needed only after another runs out keeps its slot, unless there is no other room.
   for (const keep of [reservationsOf({ materials }).map(({ spool }) => spool), current])
     for (const spool of current) mount(draft, spool, printer.id, keep);
   return materials.map((material) =>
@@ -276,7 +280,7 @@ function createPrint(
     running: job.running + 1,
   };
   draft.put('jobs', started);
-  // Keeping a record must not put a printer back into service.
+  // A start through `/api/v1` only keeps a record, so it must not end a printer's maintenance.
   const state = isFromV1(meta) && printer.state === 'maintenance' ? 'maintenance' : 'ready';
   const cycles = acceptance.cleared ? 0 : printer.cycles;
   draft.put('printers', { ...printer, print: id, state, cycles });

@@ -28,7 +28,10 @@ export function otherPartOf(draft: Draft, print: Print, job: Job): Part | undefi
 export const partMadeBy = (draft: Draft, print: Print, job: Job): Id | null =>
   ((print.substitute ? otherPartOf(draft, print, job) : undefined) ?? getPart(draft, job.part))?.id ?? null;
 
-/** Whether the print has counted for an order item that the customer has all of. It can no longer become a substitute. */
+/**
+ * Whether the print has counted for an order item that has been shipped in full. Such a print can no longer
+ * become a substitute.
+ */
 export function isFullyShipped(draft: Draft, { job, outcome, substitute }: Print): boolean {
   const order = draft.get('orders', draft.getLiveOrArchived('jobs', job)?.order);
   const item = order?.items.find(({ jobs }) => jobs.includes(job ?? ''));

@@ -27,17 +27,26 @@ export function addJobFailure(draft: Draft, job: Id | null, failure: Failure): v
   reviseFailures(draft, job, (old) => [...old.filter(({ printer }) => printer !== failure.printer), failure]);
 }
 
-/** Call when a copy has started, which shows that the job can start, but not yet that it can finish. */
+/**
+ * Call this when a copy has started. That shows that the job can start, so only its failed prints still
+ * count.
+ */
 export function forgetFailedStarts(draft: Draft, job: Id): void {
   reviseFailures(draft, job, (old) => old.filter(({ code }) => code === 'printFailed'));
 }
 
-/** Call when a person asks for a failed print again. They have seen the failure, so the job starts afresh. */
+/**
+ * Call this when a person asks to retry a failed print. They have seen the failure, so the job's earlier
+ * failures no longer count.
+ */
 export function liftFailureHold(draft: Draft, job: Id | null): void {
   if (draft.get('jobs', job)?.held) reviseFailures(draft, job, () => []);
 }
 
-/** Call after each command. An undo restores a job's hold by itself. */
+/**
+ * Updates the failure counts of printers and jobs. Call this after each command. An undo restores a job's
+ * hold by itself.
+ */
 export function reviewFailures(draft: Draft, isUndo: boolean): void {
   for (const { before, print } of changedOutcomes(draft)) {
     reviewPrinter(draft, before, print);
@@ -60,13 +69,16 @@ function reviewJob(draft: Draft, before: Print, print: Print): void {
   }
 }
 
-/** Whether the print ran on a connected printer and stopped early. Whoever rejects parts is asking for new ones. */
+/**
+ * Whether the print ran on a connected printer and stopped early. A print that failed because its parts were
+ * rejected does not count, since rejecting them asks for new ones.
+ */
 const isReported = ({ attempt, outside, rejects }: Print) =>
   (attempt ?? outside) !== null && rejects.length === 0;
 
 /**
- * Updates a printer's count of failures in a row. That also includes failed starts, and a person can reset it, so it is
- * changed by the difference instead of being recounted.
+ * Updates a printer's count of failures in a row. The count also includes failed starts, and a person can
+ * reset it, so it is changed by the difference instead of being recounted.
  */
 function reviewPrinter(draft: Draft, before: Print, print: Print): void {
   const printer = draft.get('printers', print.printer);
@@ -82,8 +94,9 @@ function reviewPrinter(draft: Draft, before: Print, print: Print): void {
 }
 
 /**
- * Counts the failed prints since the printer's last success. A print that is still on the plate may yet be rejected, so
- * it is no success. An outside print counts only once a person has answered for it.
+ * Counts the failed prints since the printer's last success. A print that is still on the plate may yet be
+ * rejected, so it does not count as a success. An outside print counts only once a person has answered for
+ * it.
  */
 function failuresInARow({ state, connection }: Printer, prints: readonly Print[]): number {
   const counted = prints.filter(({ outside, resolution }) => outside === null || resolution !== null);
