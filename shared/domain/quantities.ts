@@ -58,7 +58,10 @@ export const Timestamp = integer('milliseconds')
 /** A count or amount that handlers maintain, so input limits do not apply. */
 export const Count = z.int().nonnegative();
 
-/** Overrides the check for implausible weights. Only the API reads it: forms and imports ask the person themselves. */
+/**
+ * Overrides the check for implausible weights. Only the API reads this field, since forms and imports ask the
+ * person directly.
+ */
 export const AnyWeight = z.boolean().optional().meta({
   description: 'Saves a weight that is probably a slip, such as a spool of 1 g, or 9,700 g left of 1,000 g.',
 });

@@ -88,7 +88,7 @@ export type Refusal =
   | RefusalOf<'tooFewCopies', { job: Id; copies: number }>
   /** The print already has this many spool changes. */
   | RefusalOf<'tooManySpoolChanges', { job: Id; changes: number }>
-  /** The print would go on in another material. Both are families. */
+  /** The print would go on in another material. `wants` and `has` are material families. */
   | RefusalOf<'changesMaterial', { wants: string; has: string }>
   /** A job must specify a spool or a material. */
   | RefusalOf<'noMaterial', Readonly<Record<string, never>>>
@@ -125,7 +125,10 @@ export type Refusal =
   | RefusalOf<'connectedToV1', { printer: Id }>
   /** A client that only keeps records tried to move a connected printer's spool, or to print from it. */
   | RefusalOf<'inConnectedPrinter', { spool: Id; printer: Id }>
-  /** Such a client's change to the stock would let dispatch start this job. */
+  /**
+   * A client that only keeps records has changed the stock in a way that would let this job start
+   * automatically.
+   */
   | RefusalOf<'wouldStart', { job: Id; printer: Id }>
   | RefusalOf<'printerToken', Readonly<Record<string, never>>>
   | RefusalOf<'undoClearsPlate', { printer: Id }>
@@ -214,7 +217,9 @@ export type UndoConflict = Readonly<{ activity: Id; refusal: Refusal }>;
 /** The positions of a command's activities in the archive, end exclusive. Their ids are `begin + 1` to `end`. */
 export type ActivityRange = readonly [begin: number, end: number];
 
-/** The result of an accepted command. Thousands are stored for retries, so it refers to records and holds none. */
+/**
+ * The result of an accepted command. Thousands are stored for retries, so it holds only ids, never records.
+ */
 export type Accepted = Readonly<{
   id: Id;
   /** All ids, if the command concerned several records. For an undo list: the activities undone. */

@@ -46,7 +46,10 @@ export const Id = requiredLine(64).refine((text) => !reserved.has(text), {
   params: { reason: 'reserved' },
 });
 export type Id = z.infer<typeof Id>;
-/** What lookups take, so that an unset reference needs no check first: it finds nothing. */
+/**
+ * The id type that lookups take. A null or undefined id simply finds nothing, so callers need not check for
+ * one first.
+ */
 export type OptionalId = Id | null | undefined;
 
 /** Case-insensitive equality. */

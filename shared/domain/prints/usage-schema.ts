@@ -16,8 +16,8 @@ const Mark = z.strictObject({
 export type Mark = Readonly<z.output<typeof Mark>>;
 
 /**
- * A part of the file that was printed with the same flow, skipped objects, slots and spools. The change to the next
- * stretch happened unobserved, between this one's `to` and that one's `from`.
+ * A section of the file that was printed with the same flow, skipped objects, slots and spools. The change to
+ * the next stretch happened somewhere between this stretch's `to` and the next one's `from`.
  */
 const Stretch = z.strictObject({
   from: Mark,
@@ -28,7 +28,10 @@ const Stretch = z.strictObject({
   /** The skipped objects, as indexes into the track's `skipped`. */
   skipped: list(Count, 200),
   toolSlots: list(Count.nullable(), MAX_TOOLS),
-  /** The slot that most recently fed for the first time in this run. With only one tool, simply the slot that feeds. */
+  /**
+   * The slot that was the latest to start feeding in this run. With only one tool, it is simply the slot that
+   * feeds.
+   */
   feeding: Count.nullable(),
   /** The spool id in each slot, from slot 1. Null is an unknown spool, and an empty string is no filament. */
   spools: list(z.string().nullable(), 64),
@@ -43,11 +46,16 @@ const Counter = z.strictObject({
   earlierMm: Amount,
   /** The counter's largest step between two consecutive reports, and where in the file it happened. */
   leap: z.strictObject({ mm: Amount, from: Mark, to: Mark }).nullable(),
-  /** The last position in bytes at which the run was seen running, and the whole count there. */
+  /**
+   * The last position in the file at which the run was seen running, and the counter's total at that point.
+   */
   placed: z.strictObject({ fileShare: Amount, mm: Amount }).optional(),
 });
 
-/** A complaint of the printer. `before` is a share of the file that was reported after it, or null until one is. */
+/**
+ * A console error, with its place in the file. `before` is the first position that was reported after it, or
+ * null until there is one.
+ */
 const PlacedComplaint = Complaint.extend({ before: Amount.nullable() }).strict();
 
 const End = z.strictObject({
@@ -66,8 +74,8 @@ const End = z.strictObject({
 });
 
 /**
- * What a printer's owner has seen of a run. It does not depend on the file, which may be read only later, and it is
- * enough for another owner to go on from.
+ * What a printer's owner has seen of a run. It does not depend on the file, which may be read only later. If
+ * another workstation takes the printer over, it can continue from this.
  */
 export const Track = z.strictObject({
   stretches: list(Stretch, MAX_STRETCHES),
@@ -88,7 +96,7 @@ export const Track = z.strictObject({
   madeAt: z.number().optional(),
   /** How long the run has been printing with its nozzles off. */
   coldSeconds: Amount.optional(),
-  /** Kept only for a print that ejects its part. */
+  /** The console's errors. They are kept only for a print that ejects its part. */
   complaints: list(PlacedComplaint, MAX_COMPLAINTS).optional(),
   /** Whether part of the run went unobserved. */
   hasGap: z.boolean(),
@@ -101,9 +109,9 @@ export const Track = z.strictObject({
 export type Track = Readonly<z.output<typeof Track>>;
 
 /**
- * Best first. `entered` is a person's figure, and `weighed` one that an earlier release took from a weighing. `measured` is the printer's
- * count, `computed` follows from the position in the file, and `estimated` from progress or time. An `unknown` figure is a
- * guess.
+ * Where a figure comes from, the most reliable first. `entered` is a person's figure, and `weighed` one that
+ * an earlier release took from a weighing. `measured` is the printer's count, `computed` follows from the
+ * position in the file, and `estimated` from progress or time. An `unknown` figure is a guess.
  */
 export const SOURCES = ['entered', 'weighed', 'measured', 'computed', 'estimated', 'unknown'] as const;
 export const Source = z.enum(SOURCES);
@@ -165,8 +173,9 @@ export const Rates = z.strictObject({
 export type Rates = Readonly<z.output<typeof Rates>>;
 
 /**
- * `amount` was guessed or estimated. `spool` means that some filament was charged to none, and `reportedSpool` that a
- * Spoolman client named another spool than the records.
+ * What a person may have to check about a print. `amount`: the grams were guessed or estimated. `spool`: some
+ * filament was charged to no spool. `reportedSpool`: a Spoolman client named another spool than the records.
+ * `outcome`: nobody knows how it ended.
  */
 export const USAGE_QUESTIONS = ['amount', 'spool', 'reportedSpool', 'outcome'] as const;
 export type UsageQuestion = (typeof USAGE_QUESTIONS)[number];

@@ -18,7 +18,10 @@ export const withMaterialTotals = (materials: readonly PrintMaterial[]) => ({
   usedMg: sumBy(materials, 'usedMg'),
 });
 
-/** The mg deducted from the current spool. A running print is counted only when it is weighed, or its end is missed. */
+/**
+ * The mg deducted from the current spool so far. During a print, that happens only if the spool is weighed,
+ * or PrintRaft misses the print's end.
+ */
 export const countedMg = ({ usedMg, earlier }: Pick<PrintMaterial, 'usedMg' | 'earlier'>) =>
   usedMg - sumBy(earlier, 'usedMg');
 

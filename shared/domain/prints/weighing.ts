@@ -16,14 +16,20 @@ import { postPrints } from './posting.ts';
 import { reservationsOf } from './schema.ts';
 import { countedMg, mgOn, splitMg, withMaterialTotals, usageBySpool } from './usage.ts';
 
-/** The share of a print by which a checkpoint may be behind, beyond what its age suggests. */
+/**
+ * How far a checkpoint may lag behind the print, as a share of the whole print, in addition to what its age
+ * suggests.
+ */
 const CHECKPOINT_LAG = 0.1;
-/** Stands for all that a print takes from a spool that has stopped feeding it, whatever that turns out to be. */
+/**
+ * A special share, which means that the weighing includes everything that the print takes from this spool. It
+ * is used when the spool has stopped feeding the print.
+ */
 const WHOLE_MG = MAX_MG;
 
 /**
  * Sets a spool's weight.
- * @param activity the activity that undoes it, if any
+ * @param activity the activity whose undo takes the weighing back, if any
  */
 export function recordWeighing(draft: Draft, id: Id, mg: number, activity?: Id): void {
   const spool = draft.get('spools', id);
@@ -31,7 +37,7 @@ export function recordWeighing(draft: Draft, id: Id, mg: number, activity?: Id):
   if (spool === undefined || ledger === undefined) return;
   const { balanceMg } = statementOf(ledger);
   const prints = printsUsing(draft, spool).map((print) => afterRunOut(draft, print, id));
-  // With two prints, the loss cannot be attributed.
+  // With two prints running, nobody can say which of them used the missing weight.
   const lostMg = prints.length > 1 ? 0 : balanceMg - mg;
   const includes = prints.map((print) => shareOf(draft, print, spool, lostMg));
   edit(draft, 'spools', id, { spoolman: { ...spool.spoolman, weightUnknown: false } });
@@ -78,8 +84,9 @@ function shareOf(draft: Draft, print: Print, spool: Spool, lostMg: number): Shar
 }
 
 /**
- * What a print has fed from a spool by now: its last checkpoint, and as much more as the weighing and the time allow.
- * @param foundMg what it has fed if the spool's record was right
+ * What a print has taken from a spool by now. It is at least the last checkpoint's figure, and more if the
+ * weighing and the time since then allow.
+ * @param foundMg what the print has taken if the spool's record was right
  */
 function fedByMeter(draft: Draft, { reading }: Print, spool: Id, foundMg: number): number {
   const { usage = [], ifDone, track } = reading ?? {};
@@ -90,15 +97,16 @@ function fedByMeter(draft: Draft, { reading }: Print, spool: Id, foundMg: number
 }
 
 /**
- * Like `fedByMeter`, going by the print's elapsed time. If 40 g are due by now, a loss of 20 g to 40 g is believed. Any
- * other loss shows that the spool's record was wrong, and 40 g count.
+ * Like `fedByMeter`, but goes by the print's elapsed time. If the print should have used 40 g by now, a
+ * measured loss of 20 g to 40 g is accepted. Any other loss suggests that the spool's record was wrong, and
+ * 40 g are counted.
  */
 function fedByPlan(draft: Draft, print: Print, spool: Id, foundMg: number): number {
   const progress = progressOf(draft, print);
   const dueMg = sum(
     print.materials.map((material) => {
       const { weightMg, plannedMg, earlier, next } = material;
-      // Without an estimate, only a spool that the print is meant to use up is known to have fed it.
+      // Without an estimate, the print counts as having used the spool only if it is planned to use it up.
       const fedMg = Math.round((progress ?? Number(next.length > 0)) * weightMg) - sumBy(earlier, 'usedMg');
       const currentMg = material.spool === spool ? clamp(fedMg, 0, countedMg(material) + plannedMg) : 0;
       return mgOn(earlier, spool) + currentMg;
@@ -116,7 +124,10 @@ function progressOf(draft: Draft, print: Print): number | null {
   return seconds === null ? null : estimatedProgress(draft.at, print.startedAt, seconds);
 }
 
-/** The print after its planned change to `spool`, if that should have happened by now and no printer reports it. */
+/**
+ * The print after its planned change to `spool`, if that change should have happened by now and no printer
+ * reports on the print.
+ */
 function afterRunOut(draft: Draft, print: Print, spool: Id): Print {
   const progress = print.reading === null ? progressOf(draft, print) : null;
   const materials = print.materials.map((material) => {
@@ -138,7 +149,10 @@ function afterRunOut(draft: Draft, print: Print, spool: Id): Print {
   return { ...print, materials };
 }
 
-/** Moves what a job's print has fed from a spool so far out of its reservation, and into its usage. */
+/**
+ * Moves the filament that a job's print has taken from a spool so far out of its reservation, and into its
+ * usage.
+ */
 export function countFed(draft: Draft, print: Print, spool: Id | null, mg: number): void {
   if (print.outside !== null) return;
   const planned = print.materials;
@@ -154,7 +168,10 @@ export function countFed(draft: Draft, print: Print, spool: Id | null, mg: numbe
   setMaterials(draft, draft.get('prints', print.id) ?? print, materials);
 }
 
-/** Counts a job's print up to its last checkpoint. Call it when nobody knows how it ended, which may last for days. */
+/**
+ * Deducts what a job's print had used at its last checkpoint. Call this when the print's outcome becomes
+ * unknown, since it may stay unknown for days.
+ */
 export function countCheckpoint(draft: Draft, id: Id): void {
   for (const spool of distinct(draft.get('prints', id)?.materials.map((material) => material.spool) ?? [])) {
     const print = draft.get('prints', id);

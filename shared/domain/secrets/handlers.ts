@@ -12,8 +12,8 @@ export const SHOP_KEY_MISSING = refuse({ code: 'shopKeyMissing', params: NO_PARA
 export const EncryptedSecret = z.object({ id: SecretName, keyId: KeyId, ciphertext: Ciphertext });
 
 /**
- * Stores a secret, unless it is encrypted with another key than the shop's. The first secret decides the shop key,
- * which settles a race between workstations that each made one.
+ * Stores a secret, unless it is encrypted with another key than the shop's. The first secret decides the shop
+ * key, so if two workstations each made a key, the first to store a secret wins.
  */
 export function storeSecret(draft: Draft, secret: Secret): CommandResult | null {
   const current = shopKeyId(draft.all('secrets'));
@@ -35,7 +35,10 @@ export const deleteSecret = command({ permission: 'secrets.manage' }, ById, (dra
   return accept(id);
 });
 
-/** Replaces a lost or exposed shop key, since the next secret gets a new one. */
+/**
+ * Deletes all secrets. This is how a lost or exposed shop key is replaced, since the next secret gets a new
+ * key.
+ */
 export const deleteAllSecrets = command(
   { permission: 'secrets.manage' },
   z.object({}),

@@ -5,7 +5,10 @@ import { DEFAULT_SETTINGS, type Settings, settingsFields } from './schema.ts';
 import { logAccessEvent } from '../access/actor.ts';
 import type { Draft } from '../state/draft.ts';
 
-/** Omitted settings keep their value. Only those that affect access are recorded in the activity log. */
+/**
+ * Edits the settings. Omitted ones keep their value. Only changes that affect access are recorded in the
+ * activity log.
+ */
 export const editSettings = command(
   { permission: 'settings.manage', summary: 'Update the settings that all workstations share.' },
   editSchema(settingsFields).omit({ id: true }),
@@ -37,7 +40,7 @@ export const hasSettingChanged = (draft: Draft, name: keyof Settings): boolean =
         table === 'settings' && (before ?? DEFAULT_SETTINGS)[name] !== draft.settings[name],
     );
 
-/** Records that a person has vouched for a workstation's clock. */
+/** Records that a person has confirmed that a workstation's clock is right. */
 export const confirmClock = command({ permission: 'workstations.manage' }, z.object({}), (draft, _, meta) => {
   logAccessEvent(draft, meta, 'clock.confirm');
   return accept('');

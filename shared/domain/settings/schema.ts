@@ -10,7 +10,10 @@ import { Currency, Parts, Percent, Price, Watts } from '../quantities.ts';
  */
 export const TimeZone = z.string().regex(/^[\w+:/-]{1,64}$/, 'must be a time zone like America/Chicago');
 
-/** An order from one of these has the name and a colon at the start of its external id. */
+/**
+ * The stores that charge fees. An order from one has an external id that starts with the store's name and a
+ * colon.
+ */
 export const FEE_STORES = ['shopify', 'etsy', 'woocommerce'] as const;
 const StoreFee = z.object({ store: z.enum(FEE_STORES), percent: Percent, perOrderCents: Price });
 const Packaging = z.object({ part: Id, quantity: Parts });
@@ -21,7 +24,7 @@ export const LeadDays = z
 
 export const QuoteTerms = multiline(3_000);
 
-/** In characters. With the other settings, it fits into one message. */
+/** The longest logo, in characters. It has to fit into one message together with the other settings. */
 export const MAX_LOGO_LENGTH = 40_000;
 /** Only a bitmap, because an SVG file can hold scripts and links. */
 const Logo = z
@@ -35,7 +38,7 @@ const Logo = z
 export const MAX_IGNORED = 1_000;
 const Ignored = z.array(requiredLine(255)).max(MAX_IGNORED, `must be at most ${MAX_IGNORED}`);
 
-/** Selling products, printing what customers bring, a class, and oneself. */
+/** What a shop is for: selling products, printing what customers bring, a class, or personal use. */
 export const PURPOSES = ['selling', 'service', 'class', 'personal'] as const;
 export type Purpose = (typeof PURPOSES)[number];
 

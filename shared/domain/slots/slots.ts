@@ -84,9 +84,10 @@ function needsSetting(tray: TrayFacts, filament: Filament): boolean {
 }
 
 /**
- * Records a spool in an empty slot (counted from 1). It may be there already, or a person may be about to put it there.
- * @param isStated whether a person has named the slot. The printer may then be told the filament, and the spool may
- * learn the slot's tag.
+ * Records that a spool is in a slot (counted from 1) that had none. The spool may be there already, or a
+ * person may be about to put it there.
+ * @param isStated whether a person has named the slot. If so, the printer may be told the filament, and the
+ * spool may get the slot's tag.
  */
 export function load(draft: Draft, id: Id, printer: Id, slot: number, isStated = true): void {
   unload(draft, id, '');
@@ -110,15 +111,16 @@ export function load(draft: Draft, id: Id, printer: Id, slot: number, isStated =
 }
 
 /**
- * If a slot's last print was charged to no spool, the spool that is recorded there next may have fed it, and is added
- * to that print's candidates.
+ * If a slot's last print was charged to no spool, the next spool to be recorded in that slot may have fed it.
+ * This adds the spool to those that the print may have used.
  */
 function addAsCandidateForLastPrint(draft: Draft, { id, createdAt }: Spool, printer: Id, slot: number): void {
   const last = journalOf(draft, printer).rows.findLast((row) =>
     row.kind === 'run' ? !row.isRunning : row.kind === 'load' && row.slot === slot,
   );
   const print = last?.kind === 'run' ? draft.get('prints', last.id) : undefined;
-  // A spool that was added afterwards was given the weight that it had then.
+  // A spool that was added after the print was entered with the weight that it had by then, so the print
+  // cannot affect it.
   if (!print?.span || createdAt > (print.endedAt ?? 0)) return;
   if (
     print.usage.some((figure) => figure.spool === null && figure.usedMg > 0 && (figure.slot ?? slot) === slot)
@@ -165,7 +167,8 @@ export function unload(draft: Draft, id: OptionalId, location: string): void {
     if (tray !== undefined && !inDoubt)
       editConnection(draft, printer.id, { vacated: distinct([...vacated, tray.label]) });
   }
-  // A spool with a tag is reported alike in every tray, so a report that a person has overruled stays overruled.
+  // A spool with a tag is reported the same way in every tray, so if a person has overruled that report, it
+  // stays overruled.
   const link = { ...NO_LINK, accepted: spool.tag === '' ? null : spool.link.accepted };
   if (spool.printer !== null || spool.location !== location)
     draft.put('spools', { ...spool, printer: null, slot: null, location, doubt: null, link, loadedAt: null });
@@ -173,7 +176,8 @@ export function unload(draft: Draft, id: OptionalId, location: string): void {
 
 /**
  * Gives slots new numbers, and leaves their links as they are.
- * @param numbers each new number is of an empty slot, or of one that is renumbered too
+ * @param numbers maps old numbers to new ones. Each new number must be that of an empty slot, or of one that
+ * is renumbered too.
  */
 export function relocate(draft: Draft, id: Id, numbers: ReadonlyMap<number, number>): void {
   const before = draft.get('printers', id);
@@ -188,7 +192,10 @@ export function relocate(draft: Draft, id: Id, numbers: ReadonlyMap<number, numb
   draft.put('printers', printer);
 }
 
-/** Records that a print has used a spool, which shows that it is no longer merely expected in its slot. */
+/**
+ * Records that a print has used a spool. That proves that the spool has arrived in its slot, so it is no
+ * longer just `expected`.
+ */
 export function markUsed(draft: Draft, id: Id): void {
   const link = draft.get('spools', id)?.link;
   if (link?.expected) edit(draft, 'spools', id, { link: { ...link, expected: false } });

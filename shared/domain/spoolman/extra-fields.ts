@@ -1,4 +1,4 @@
-/** Spoolman's extra fields. The API checks a value's type; these rules only bound what is stored. */
+/** Spoolman's extra fields. The API checks a value's type, and these rules only limit what is stored. */
 import { z } from 'zod';
 import { accept, command, edit } from '../handler.ts';
 import type { Draft } from '../state/draft.ts';

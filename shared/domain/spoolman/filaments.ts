@@ -25,13 +25,14 @@ const FilamentUpdate = editSchema(filamentFields).omit({ maker: true }).extend({
 export const findVendor = (draft: Draft, spoolmanId: number | null | undefined): Vendor | undefined =>
   [...draft.all('vendors')].find((vendor) => vendor.spoolmanId === spoolmanId);
 
-/** The article number without the suffix that `saveAsDistinct` may have added. */
+/** A filament's article number, without the suffix that `saveAsDistinct` may have added. */
 export const plainArticle = ({ id, article }: Pick<Filament, 'id' | 'article'>): string =>
   article.endsWith(`(${id})`) ? article.slice(0, -`(${id})`.length).trimEnd() : article;
 
 /**
- * Spoolman allows identical filaments, but a shop never has two, or its exports could not be imported. So if `save` is
- * refused for that reason, it is repeated with the filament's id in the article number, which no job is matched by.
+ * Spoolman allows identical filaments, but a shop never has two, or its exports could not be imported. So if
+ * `save` is refused for that reason, it is repeated with the filament's id in the article number. Jobs are
+ * never matched by that number.
  */
 function saveAsDistinct(id: Id, article: string, save: (article: string) => CommandResult): CommandResult {
   const result = save(article);
@@ -58,7 +59,10 @@ export const addFilament = command(
 const spoolsOf = (draft: Draft, filament: Id): Spool[] =>
   [...draft.all('spools')].filter((spool) => spool.filament === filament);
 
-/** Unlike `filament.edit`, it can correct a known material, as long as no job has reserved one of the spools. */
+/**
+ * Updates a filament. Unlike `filament.edit`, this can correct a known material, as long as no job has
+ * reserved one of the spools.
+ */
 export const updateFilament = command(
   { permission: 'filament.manage' },
   FilamentUpdate,
@@ -89,7 +93,9 @@ export const updateFilament = command(
   },
 );
 
-/** Unlike `filament.retire`, it is also refused while the filament has archived spools. */
+/**
+ * Retires a filament. Unlike `filament.retire`, this is also refused while the filament has archived spools.
+ */
 export const deleteFilament = command({ permission: 'filament.manage' }, ById, (draft, { id }, meta) =>
   spoolsOf(draft, id).some(({ spoolman }) => !spoolman.deleted)
     ? inUse('filaments', id, 'spools')

@@ -33,7 +33,7 @@ const SpoolUpdate = editSchema(omitFields(spoolFields, 'tag')).extend({
   extra: ExtraEdit.optional(),
 });
 
-/** Stands in for the total of a spool of unknown weight, which adds nothing to the stock. */
+/** The placeholder for the total of a spool of unknown weight. Such a spool adds nothing to the stock. */
 const USUAL_TOTAL_MG = 1_000_000;
 
 export const addSpool = command(
@@ -78,8 +78,8 @@ export const updateSpool = command({ permission: 'filament.manage' }, SpoolUpdat
   const balanceMg = remainingMg ?? (totalMg ?? fullOf(spool)) - (usedMg ?? fullOf(spool) - balanceOf(spool));
   const loadedIn = draft.get('printers', spool.printer);
   const sender = printerOfToken(draft, meta);
-  // Happy Hare, a filament changer's software, reports each of its gates as a location. That must neither fail nor
-  // unload the spool.
+  // Happy Hare, a filament changer's software, reports each of its gates as a location. Such a location is
+  // only stored as a label, and does not unload the spool.
   const isLabel =
     location !== undefined &&
     loadedIn !== undefined &&
@@ -96,7 +96,8 @@ export const updateSpool = command({ permission: 'filament.manage' }, SpoolUpdat
   });
   edit(draft, 'spools', id, { spoolman: { ...spool.spoolman, ...extras } });
   const mg = clamp(balanceMg, -MAX_MG, weightUnknown ? 0 : MAX_MG);
-  // An edit form sends the weight back unchanged, and a new spool's weight says nothing about earlier prints.
+  // Only a changed weight of an existing spool counts as a weighing. An edit form sends the weight back
+  // unchanged, and a new spool's weight says nothing about earlier prints.
   const isNewWeight =
     (remainingMg ?? usedMg) !== undefined &&
     mg !== balanceOf(spool) &&

@@ -59,8 +59,8 @@ export const SettingValue = verbatim(65_535);
 export const spoolmanSettingFields = { id: managed(SettingKey), value: managed(z.string().nullable()) };
 
 /**
- * What a client wrote into the fields that we store in a stricter form, by Spoolman's name for the field. Clients get
- * it back for as long as our field agrees with it.
+ * The original text of the fields that PrintRaft stores in a stricter form, by Spoolman's name for the field.
+ * Clients get this text back for as long as it agrees with PrintRaft's field.
  */
 export const Originals = z
   .strictObject({ comment: Comment, material: verbatim(64), hexes: verbatim(80) })

@@ -17,7 +17,10 @@ import { NG_PER_MG } from './schema.ts';
 /** How far a report may exceed a spool's total, since makers wind on a little more than the label says. */
 const MAX_OVERDRAW = 1.1;
 
-/** Deducts reported usage, unless it is from a printer that has another meter. A negative `mg` gives some back. */
+/**
+ * Deducts reported usage, unless it comes from a printer whose prints are metered in another way. A negative
+ * `mg` gives some back.
+ */
 const use = command(
   { permission: 'filament.manage' },
   ById.extend({
@@ -35,7 +38,8 @@ const use = command(
     const printer = draft.get('printers', named ?? printerOfSpool(draft, spool));
     const isPrintersCount = named !== null || isLength;
     const fullMg = Math.max(spool.totalMg, spool.remainingMg);
-    // No printer uses more than a whole spool, or winds any back. A refusal would only make it try again.
+    // No printer uses more than a whole spool, or winds filament back. Such a report is accepted and ignored,
+    // since a refusal would only make the printer send it again.
     const isTooMuch = printer !== undefined && isPrintersCount && fullMg > 0 && mg > MAX_OVERDRAW * fullMg;
     if (isTooMuch || (mg < 0 && named !== null && isConnected(printer))) return accept(id);
 
@@ -54,9 +58,12 @@ const use = command(
   },
 );
 
-/** For a token that names no printer: where the spool is printing, is loaded or last was. */
+/**
+ * The printer that a report is probably from, if its token names none: where the spool is printing, is loaded
+ * or was last.
+ */
 function printerOfSpool(draft: Draft, { id, printer }: Spool): Id | undefined {
-  // An attempt may wait for a person long after its spool has gone to another printer.
+  // An attempt with an unknown outcome may stay open long after its spool has gone to another printer.
   const [running] = draft
     .runningPrintsOf(id)
     .filter(({ attempt }) => attempt === null || attempt.state === 'printing' || printer === null)
@@ -66,7 +73,10 @@ function printerOfSpool(draft: Draft, { id, printer }: Spool): Id | undefined {
   return running?.printer ?? printer ?? former ?? undefined;
 }
 
-/** Whether a print is being metered, which a report from an unknown printer may repeat. */
+/**
+ * Whether any connected printer is printing. A report from an unknown printer may then count the same
+ * filament twice.
+ */
 const isAnyMetered = (draft: Draft): boolean =>
   [...draft.all('printers')].some(
     (printer) => isConnected(printer) && printUnderWay(printer, (id) => draft.get('prints', id)),
@@ -79,7 +89,9 @@ const isAnyMetered = (draft: Draft): boolean =>
 const isChargedByReports = (draft: Draft, { connection, usageFrom, print }: Printer) =>
   connection === null && (usageFrom !== 'prints' || draft.get('prints', print)?.chargedByReports === true);
 
-/** Whether a print has been, or will be, charged for what a report about a spool may also count. */
+/**
+ * Whether a report about a spool may count filament that a print has been, or will be, charged for already.
+ */
 function mayRepeatPrint(draft: Draft, printer: Printer, spool: Id): boolean {
   if (isConnected(printer)) return printer.loaded.includes(spool);
   const isRunning = draft.runningPrintsOf(spool).some(({ chargedByReports }) => !chargedByReports);
@@ -88,7 +100,7 @@ function mayRepeatPrint(draft: Draft, printer: Printer, spool: Id): boolean {
 
 /** Deducts the report of a printer that has no other meter, and takes it out of the running print's reservation. */
 function chargeReport(draft: Draft, { id, usageFrom, print: running }: Printer, spool: Id, mg: number): void {
-  // The first report may be the late one of a print that has been charged already.
+  // A printer's first report may arrive late, and be about a print that has been charged already.
   const mayRepeat = usageFrom === 'auto' && !running && lastRow(ledgerOf(draft, spool)?.rows)?.kind === 'run';
   if (usageFrom === 'auto') edit(draft, 'printers', id, { usageFrom: 'reports' });
   const print = draft.get('prints', running);
@@ -105,7 +117,8 @@ function nameSpool(draft: Draft, printer: Printer, { id, printer: holder, retire
   const print = printUnderWay(printer, (printId) => draft.get('prints', printId));
   if (print) {
     if (print.reportedSpools.some(({ spool }) => spool === id)) return;
-    // People forget to choose another spool in the client when they take one out.
+    // A spool that was taken out of this printer is not trusted, since people forget to choose another in the
+    // client.
     const wasTakenOut = rows.some(({ kind, spool }) => kind === 'unload' && spool === id);
     const reported = { spool: id, mayFill: holder === null && !retired && !wasTakenOut };
     edit(draft, 'prints', print.id, { reportedSpools: [...print.reportedSpools, reported] });

@@ -21,7 +21,7 @@ export const addVendor = command(
     updateVendor.handle(draft, { ...body, vendor: createVendor(draft, body.name, meta.at).spoolmanId }, meta),
 );
 
-/** A new name also applies to its filaments. */
+/** Updates a vendor. A new name also applies to its filaments. */
 export const updateVendor = command(
   { permission: 'filament.manage' },
   VendorUpdate.extend(ByVendor.shape),
@@ -39,7 +39,7 @@ export const updateVendor = command(
   },
 );
 
-/** Leaves its filaments without a maker. */
+/** Deletes a vendor, which leaves its filaments without a maker. */
 export const deleteVendor = command(
   { permission: 'filament.manage' },
   ByVendor,

@@ -23,7 +23,7 @@ export const backdateLoad = command(
     if (first.outcome === 'running') return refuse({ code: 'notEnded', params: { print: since } });
     const { rows } = journalOf(draft, first.printer);
     const run = runIn(rows, since);
-    // A run that was recorded late may have begun before moves that precede it in the log.
+    // A run that was recorded late may have begun before loads and unloads that come earlier in the journal.
     const isLater = (row: Row) => isMove(row) && row.position > (run?.from ?? 0) && row.at > first.startedAt;
     // New rows get whole positions, so a step of 0.25 goes just before a row without reaching the one before it.
     const start = Math.min(run?.start ?? Infinity, (rows.find(isLater)?.position ?? Infinity) - 0.25);

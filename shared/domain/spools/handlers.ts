@@ -94,7 +94,10 @@ export const editSpool = command(
   },
 );
 
-/** Takes exactly one of the two weights. `grossMg` includes the reel, whose weight must be known. */
+/**
+ * The body of a weighing. It must have exactly one of the two weights. `grossMg` includes the reel, whose
+ * weight must be known.
+ */
 const Weighing = ById.extend({
   remainingMg: Mg.optional(),
   grossMg: Mg.optional(),
@@ -162,8 +165,8 @@ export const moveSpool = command(
 
 /**
  * Moves a spool into a slot or to a location.
- * @param isStated whether a person says that it is there. False for an undo, which says nothing about what a slot
- * holds.
+ * @param isStated whether a person says that the spool is there. False for an undo, which says nothing about
+ * what a slot holds.
  */
 export function placeSpool(draft: Draft, move: z.output<typeof Move>, isStated = true): CommandResult {
   const { id, printer, location } = move;

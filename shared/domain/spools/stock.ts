@@ -19,7 +19,7 @@ export type FilamentStock = Readonly<{
   demandedMg: number;
   /** The unreserved stock. Negative if a weighing found less than is reserved. */
   freeMg: number;
-  /** What waiting jobs lack and this filament is the best match for. */
+  /** What waiting jobs lack, counting the shortages for which this filament is the best match. */
   shortMg: number;
   /** The amount to buy: `shortMg`, plus enough to bring `freeMg` up to the reorder threshold. */
   missingMg: number;

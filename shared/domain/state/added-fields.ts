@@ -1,6 +1,6 @@
 /**
- * Gives a stored record the defaults of the fields that were added after it was written. Archives are read through this,
- * so that a new field costs an update nothing, even with years of history.
+ * Gives a stored record the defaults of the fields that were added after it was written. Archives are read
+ * through this, so that an update does not have to rewrite years of history for a new field.
  */
 import { fieldsOf, viewFieldsOf } from '../entities.ts';
 import { defaultOf } from '../fields.ts';
@@ -37,7 +37,7 @@ function fillChange(change: ActivityChange): ActivityChange {
   return after === null ? { ...change, before: fill(table, before, 'logged') } : change;
 }
 
-/** Does not validate the record. */
+/** The stored record with the defaults of any fields that it lacks. This does not validate it. */
 export function withAddedFields(table: TableName | 'activity', stored: object): object {
   if (table !== 'activity') return fill(table, stored as Fields, 'stored');
   const activity = stored as Activity;

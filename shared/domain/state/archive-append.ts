@@ -13,8 +13,9 @@ export const RECENT_ORDERS = 100;
 const MAX_ARCHIVED_PER_COMMAND = 4;
 
 /**
- * Archives the oldest finished jobs along with their prints, then the oldest closed orders, and yields after each.
- * @param commands how many the draft holds
+ * Archives the oldest finished jobs along with their prints, then the oldest closed orders, and yields after
+ * each.
+ * @param commands how many commands the draft holds
  */
 export function* archiveFinished(draft: Draft, commands: number): Generator<undefined, void> {
   const limit = commands * MAX_ARCHIVED_PER_COMMAND;
@@ -26,7 +27,8 @@ export function* archiveFinished(draft: Draft, commands: number): Generator<unde
     draft.archive('jobs', id);
     yield;
   }
-  // An archived order can still be undone, so those that the draft has closed may be archived at once.
+  // Commands on an archived order can still be undone, so the orders that the draft has closed may be
+  // archived at once.
   const written = draft.written('orders').map(({ id }) => id);
   for (const id of oldest(draft, 'orders', RECENT_ORDERS, limit, written)) {
     draft.archive('orders', id);
@@ -34,7 +36,10 @@ export function* archiveFinished(draft: Draft, commands: number): Generator<unde
   }
 }
 
-/** A job stays while one of its plates waits to be cleared, since those parts have yet to be counted. */
+/**
+ * The finished jobs to archive. A job stays live while one of its plates waits to be cleared, since those
+ * parts have yet to be counted.
+ */
 function oldestJobs(draft: Draft, limit: number): Id[] {
   if (oldest(draft, 'jobs', RECENT_JOBS, 1).length === 0) return [];
   const waiting = new Set(draft.find('prints', ON_PRINTERS).map(({ job }) => job));

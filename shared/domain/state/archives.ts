@@ -18,15 +18,16 @@ export const createArchives = <T>(create: (name: ArchiveName) => T) =>
   Object.fromEntries(ARCHIVES.map((name) => [name, create(name)])) as Record<ArchiveName, T>;
 
 /**
- * Where the personalised parts of archived orders go, and their files. These are tables that no client receives, and not
- * append-only archives, because a file's holders go on changing. A record is in exactly one table of its pair.
+ * The tables for the personalised parts of archived orders, and for their files. No client receives them.
+ * They are ordinary tables and not append-only archives, because a file's holders keep changing. A record is
+ * either in its live table or here, never in both.
  */
 export const ARCHIVE_TABLES = { parts: 'archivedParts', files: 'archivedFiles' } as const;
 
 export const archiveTableOf = (table: TableName) =>
   table === 'parts' || table === 'files' ? ARCHIVE_TABLES[table] : undefined;
 
-/** The parts that hold the lots on hand and the adjustments. */
+/** Live and archived parts. Together they hold all the lots on hand and all adjustments. */
 export const allParts = ({ parts, archivedParts }: Shop): Part[] => [
   ...archivedParts.values(),
   ...parts.values(),
@@ -34,7 +35,7 @@ export const allParts = ({ parts, archivedParts }: Shop): Part[] => [
 
 const asStored = (file: AttachedFile): StoredFile => ({ ...file, thumbnails: [], plates: [], mesh: null });
 
-/** Every file whose contents the shop keeps. It is a copy, so use `storedFile` to look up a few. */
+/** Every file whose contents the shop keeps. This builds a new map, so use `storedFile` to look up a few. */
 export function allFiles({ files, archivedFiles, attachedFiles }: Shop): Table<StoredFile> {
   const all = new Map<Id, StoredFile>();
   for (const [id, file] of attachedFiles) all.set(id, asStored(file));

@@ -109,8 +109,8 @@ export class Draft {
   }
 
   /**
-   * An order, a part or a file is found even if it is archived, since much can still change it. Writing an order makes it
-   * live again, whereas a part or a file stays where it is.
+   * Looks up a record. An order, a part or a file is found even if it is archived, since commands can still
+   * change it. Writing an order makes it live again, whereas a part or a file stays where it is.
    */
   get<T extends TableName>(table: T, id: OptionalId): Entities[T] | undefined {
     if (id === null || id === undefined) return undefined;
@@ -211,7 +211,10 @@ export class Draft {
     return this.#indexedJobs(this.#state.index.jobsToAllocate(), needsAllocation);
   }
 
-  /** @param belongs the index's condition, for the jobs that this draft has changed */
+  /**
+   * The jobs in an index, with this draft's changes.
+   * @param belongs the index's condition, for the jobs that this draft has changed
+   */
   *#indexedJobs(ids: Iterable<Id>, belongs: (job: Job) => boolean): Generator<Job> {
     const changed = this.#changesFor('jobs');
     for (const id of ids) {
@@ -222,7 +225,7 @@ export class Draft {
       if (table === 'jobs' && entity !== null && belongs(entity)) yield entity;
   }
 
-  /** @param job null for the prints without one */
+  /** A job's prints. Null gives the prints that have no job. */
   *printsOf(job: Id | null): Generator<Entities['prints']> {
     const ids = new Set([
       ...this.#state.index.printsOf(job),
@@ -317,7 +320,10 @@ export class Draft {
     this.#write({ table: to, id, entity } as Change);
   }
 
-  /** Writes a job that only follows another change, such as a move. It is left out of the activity log. */
+  /**
+   * Writes a job whose change is only a side effect, as when another job's move shifts its rank. It is left
+   * out of the activity log.
+   */
   shift(job: Job): void {
     this.#set({ table: 'jobs', id: job.id, entity: storedJob(job) });
   }
@@ -332,7 +338,7 @@ export class Draft {
     const entity = this.get(table, id);
     if (entity === undefined) return;
     this.remove(table, id);
-    // Lists would show a repeated version twice.
+    // An unchanged record is not appended again, or lists would show it twice.
     if (isSameValue(entity, this.#state.archive[table].get(id))) return;
     this.appendToArchive({ archive: table, entity } as ArchiveAppend);
   }

@@ -120,7 +120,10 @@ export class ShopIndexes implements Indexes {
     return this.#finished[table].oldest(count);
   }
 
-  /** @param before the record's previous value */
+  /**
+   * Updates the indexes for a change.
+   * @param before the record's previous value
+   */
   update(change: Change, before: Entities[TableName] | undefined): void {
     const { table, id, entity } = change;
     this.#keys.update(change, before);

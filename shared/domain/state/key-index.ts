@@ -30,7 +30,7 @@ export class ProductIndex {
   /** Created lazily, since most drafts touch at most one product. */
   readonly #shards: (Groups | undefined)[] = [];
 
-  /** @param key from `productKey` */
+  /** The filaments with this `productKey`. */
   idsFor(key: string): Iterable<Id> {
     return this.#shards[shardOf(key)]?.membersOf(key) ?? [];
   }

@@ -8,7 +8,7 @@ import { fileIdsIn, templateFilesIn } from '../parts/schema.ts';
 
 /** The key of the order with this external id, in any state. */
 export const byExternalId = (id: string) => `external/${id}`;
-/** Finds the order that follows a store's, in any state. */
+/** The key of the order that was imported from this order of a store, in any state. */
 export const bySource = (store: Id, ref: string) => `source/${store}/${ref}`;
 /** The key of the live product with this SKU, and of the open orders that wait for such a product. */
 export const bySku = (sku: string) => `sku/${lowerCase(sku.trim())}`;
@@ -89,6 +89,9 @@ export function keysOf(table: TableName, record: Entities[TableName] | null | un
 
 export type ProductName = Pick<Entities['filaments'], 'maker' | 'material' | 'colour'>;
 
-/** A product's maker, material and colour name, ignoring case. Products may share it if their traits differ. */
+/**
+ * A key of a filament product's maker, material and colour name, ignoring case. Several products may have the
+ * same key if their traits differ.
+ */
 export const productKey = ({ maker, material, colour }: ProductName): string =>
   JSON.stringify([material, lowerCase(maker), lowerCase(colour)]);

@@ -21,7 +21,10 @@ export class ReadSnapshot extends OverlayTables implements State {
     this.index = live.index;
   }
 
-  /** @param before the record's current value in the live table */
+  /**
+   * Keeps a record's old version before the live table changes.
+   * @param before the record's current value in the live table
+   */
   beforeChange({ table, id }: Change, before: Entities[TableName] | undefined): void {
     const rows = this.rows(table);
     if (rows.getOverride(id) === undefined) rows.put(id, before ?? null);

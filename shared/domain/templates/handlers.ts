@@ -100,7 +100,7 @@ const Rendered = OfTask.extend({
   warnings: TemplateWarnings.optional(),
 });
 
-/** Stores the model that OpenSCAD has made of a trial's text as a sample of the template. */
+/** Stores the model that OpenSCAD has made with a trial's text, as a sample of the template. */
 export const finishSample = command(
   { permission: null },
   Rendered,
@@ -121,8 +121,8 @@ export const finishSample = command(
 );
 
 /**
- * Makes what OpenSCAD has drawn the model of a line's part. Its first slice waits for a person, unless its product says
- * not to and nothing about it is in doubt.
+ * Stores OpenSCAD's result as the model of a line's part. Its first slice waits for a person's approval,
+ * unless the product has turned `checkPictures` off and nothing about the model is in doubt.
  */
 export const finishRender = command(
   { permission: null },

@@ -12,12 +12,12 @@ export type Parameter = Readonly<{
   value: ParameterValue;
   /** Null if any value will do. */
   choices: readonly Readonly<{ value: ParameterValue; label: string }>[] | null;
-  /** Of a number, or of the length of a text. */
+  /** The limits of a number, or of a text's length. */
   min: number;
   max: number;
 }>;
 
-/** A longer text fits on no part, and takes minutes to draw. */
+/** The longest text. A longer one fits on no part, and takes minutes to render. */
 const MAX_TEMPLATE_TEXT = 200;
 
 const NUMBER = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i;
@@ -53,14 +53,17 @@ function limitsIn(comment: string, value: ParameterValue): Pick<Parameter, 'choi
   return { ...unlimited, choices };
 }
 
-/** The variables with a plain value that come before the first brace, except for those in the group `Hidden`. */
+/**
+ * A template's parameters: the variables with a plain value that come before the first brace, except for
+ * those in the group `Hidden`.
+ */
 export const parametersOf = memoize(readParameters);
 
 function readParameters(source: string): readonly Parameter[] {
   const parameters = new Map<string, Parameter>();
   let statement = '';
   let isHidden = false;
-  /** The parameter that has ended on this line. */
+  /** The parameter whose statement ended on the current line. A comment after it gives its limits. */
   let last: Parameter | undefined;
   for (const [token] of source.matchAll(TOKEN)) {
     if (token === '{') break;
@@ -118,7 +121,10 @@ const SWITCH = new Map(
   Object.entries({ true: true, yes: true, ja: true, false: false, no: false, nein: false }),
 );
 
-/** Turns a text into a parameter's value. OpenSCAD itself would ignore a wrong one, or use it beyond its limits. */
+/**
+ * Turns a text into a parameter's value, and checks it. OpenSCAD itself would ignore a value of the wrong
+ * type, and accept one beyond the limits.
+ */
 export function valueFor({ value: defaultValue, choices, min, max }: Parameter, given: string): Checked {
   const text = given.trim();
   if (/[\p{Cc}\p{Cs}\p{Zl}\p{Zp}]/u.test(text)) return { fault: 'control' };

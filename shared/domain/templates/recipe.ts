@@ -36,9 +36,9 @@ export const sourceOfRecipe = ({ source, ...rest }: Recipe): string =>
   `${hashOf(source)}/${fnv1a(JSON.stringify(rest))}`;
 
 /**
- * The recipe for a line's part, or why there is none. It uses the product and the template as they are now, so that
- * correcting either helps the lines that wait. A text that the buyer left out is empty, and never the template's
- * default.
+ * The recipe for a line's part, or why there is none. It uses the product and the template as they are now,
+ * so that a correction to either also applies to the lines that are waiting. A text that the buyer left out
+ * becomes empty, never the template's default.
  */
 export function recipeFor(
   context: OptionContext,
@@ -69,7 +69,7 @@ export function recipeFor(
     if (name === null || (given === undefined && kind !== 'text')) continue;
     const parameter = parameters.find((candidate) => candidate.name === name);
     if (parameter === undefined) return { fault: 'noParameter', option };
-    // One of two values would be lost.
+    // Two options fill the same parameter with different values, so one would be lost.
     if (second && second.value !== given?.value) return { fault: 'unbound', option };
     const checked = valueFor(parameter, given?.value ?? '');
     if ('fault' in checked) return { ...checked, option };

@@ -31,7 +31,7 @@ export const unfilledIn = ({ parts }: Pick<Shop, 'parts'>, order: Order): Unfill
     return part && line ? { order, line, item, part } : [];
   });
 
-/** The model for an order's part, or without an order a sample for the template itself. */
+/** A task to make a model: for an order's part or, if `order` is null, as a sample of the template. */
 export type Rendering = Readonly<{ part: Part; order: Id | null; recipe: Recipe; key: TaskKey }>;
 
 const rendering = (part: Part, order: Id | null, recipe: Recipe): Rendering => ({
@@ -74,7 +74,7 @@ function renderingOf(shop: Records, unfilled: Unfilled): Rendering | FillState {
   return rendering(part, order.id, recipe);
 }
 
-/** What can be made now, the most urgent first. Tasks that have failed are left out. */
+/** The orders' models that can be made now, the most urgent first. Tasks that have failed are left out. */
 export function renderingsOf(shop: Shop): Rendering[] {
   return [...shop.orders.values()]
     .flatMap((order) => unfilledIn(shop, order))
@@ -91,7 +91,10 @@ function nextSample(shop: Records, template: Part): Rendering | undefined {
   return next && rendering(template, null, next.recipe);
 }
 
-/** The samples and the orders' models. A template's samples come before its orders, since they say which warnings are harmless. */
+/**
+ * All rendering tasks. A template's samples come before its orders' models, since the samples show which
+ * warnings are harmless.
+ */
 export function templateTasksOf(shop: Shop): Rendering[] {
   const samples = [...shop.parts.values()].flatMap((part) => {
     const task = part.template === null ? undefined : nextSample(shop, part);
@@ -111,7 +114,10 @@ function stateOf(shop: Records, task: Rendering, isOnline: IsOnline): FillState 
   return { code: [...shop.renderers.keys()].some(isOnline) ? 'rendering' : 'noProgram' };
 }
 
-/** @param isOnline whether the workstation with this id can be reached */
+/**
+ * What a personalised part without a file waits for.
+ * @param isOnline whether the workstation with this id can be reached
+ */
 export function fillState(shop: Records, unfilled: Unfilled, isOnline: IsOnline): FillState {
   const task = renderingOf(shop, unfilled);
   return 'code' in task ? task : stateOf(shop, task, isOnline);
