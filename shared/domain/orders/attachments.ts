@@ -67,7 +67,8 @@ export function resolveAttachments(
 }
 
 /**
- * Starts the 8 days of each attachment that an order has lost. Call it when an order's attachments may have changed.
+ * Starts the `LOOSE_MS` countdown for each attachment that was removed from an order. Call it whenever an
+ * order's attachments may have changed.
  */
 export function releaseAttachments(
   draft: Draft,

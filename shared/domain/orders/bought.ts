@@ -9,7 +9,7 @@ import type { Id } from '../text.ts';
 import { type Order, shippedUnits } from './schema.ts';
 import { boughtPartsIn } from './shipment-schema.ts';
 
-/** The bought parts that the order's cost leaves out, since they have no price. */
+/** The bought parts that are missing from the order's cost because they have no price. */
 export function unpricedPartsOf({ parts }: Pick<Shop, 'parts'>, order: Order): Part[] {
   const used = [
     ...order.lines.flatMap(

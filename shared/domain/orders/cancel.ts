@@ -23,7 +23,8 @@ function sharedPrints(draft: Draft, job: Job, order: Id): Id[] {
 }
 
 /**
- * The running prints that an order counts on, and that were started for another order which has been cancelled since.
+ * The running prints that an order counts on although they were started for another order, which has since
+ * been cancelled.
  */
 const inheritedPrints = (draft: Draft, order: Order) =>
   jobsOf(draft, order)

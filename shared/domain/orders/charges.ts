@@ -20,7 +20,10 @@ export const storeOf = ({ externalId }: Pick<Order, 'externalId'>) =>
 export const feeCentsOf = (fee: Readonly<{ percent: number; perOrderCents: number }>, paidCents: number) =>
   Math.round((paidCents * fee.percent) / 100) + fee.perOrderCents;
 
-/** What the order's store usually keeps, in cents, or null if that is not known. A store keeps its fees after a refund. */
+/**
+ * The fee that the order's store usually takes, in cents, or null if it is not known. Refunds do not reduce
+ * it, since a store keeps its fees.
+ */
 export function usualFeeOf(settings: Settings, order: Order): number | null {
   const store = storeOf(order);
   if (store === undefined) return 0;

@@ -1,4 +1,4 @@
-/** Keeps a discount within the price that it is taken from. */
+/** Checks that a discount is no larger than the price that it is taken from. */
 import type { Refusal } from '../results.ts';
 import { discountableOf, isPriced, listPriceOf } from './price.ts';
 import type { Order, OrderLine } from './schema.ts';

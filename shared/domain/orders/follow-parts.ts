@@ -1,4 +1,4 @@
-/** Moves orders, their jobs and products along when parts are merged, split or renamed. */
+/** Updates orders, their jobs and products when their parts are merged, split or renamed. */
 import { distinct } from '../../lib/arrays.ts';
 import { isSameValue } from '../canonical.ts';
 import { edit } from '../handler.ts';
@@ -34,9 +34,10 @@ import type { OrderItem, OrderLine } from './schema.ts';
 import type { Product } from '../catalogue/schema.ts';
 
 /**
- * Like `withCurrentPart`, but the choice also remembers its plate where it needs to. After a merge, the plate leads it
- * back to its own part if the merge is undone. After a split, it follows the plate if its part has no other one in the
- * same material and with as many colours.
+ * Like `withCurrentPart`, but also writes the choice's plate into it in two cases:
+ * - After a merge, so that the plate leads the choice back to its own part if the merge is undone.
+ * - After a split, so that the choice moves with its plate, if the old part has no other plate in the same
+ *   material and with as many colours.
  */
 function followPlate<T extends PartChoice>(draft: Draft, before: Library, choice: T): T {
   const next = withCurrentPart(draft, choice, before);
@@ -83,7 +84,7 @@ function followProductPart(
   const asked = wantedBy(before, choice, draft.settings.anyColour);
   const material = asked[0]?.material ?? null;
   const moved = inLatestVersion(draft, followPlate(draft, before, choice));
-  // The material decides the plate, and so which colour that has.
+  // The material is settled first, because it decides the plate and so the plate's colour.
   const keepsMaterial =
     canBeSameMaterial(material, mainMaterial(wantedBy(library, moved, false))) &&
     !awaitsSlicing(library, moved);
@@ -125,11 +126,14 @@ function followItem(draft: Draft, before: Library, item: OrderItem): OrderItem {
   return withSameColours(draft, before, item, followLineOrItem(draft, before, fixed));
 }
 
-/** @param parts those that the command has changed */
+/**
+ * Updates the products, orders and jobs that use the changed parts.
+ * @param parts the parts that the command has changed
+ */
 export function followParts(draft: Draft, parts: ReadonlySet<Id>): void {
   if (parts.size === 0) return;
   const before = libraryBefore(draft);
-  // Each record is followed once, since `before` says nothing about the part that it has moved to.
+  // Each record is updated only once, since `before` does not have the part that the record has moved to.
   const findAll = <T extends 'products' | 'orders' | 'jobs'>(table: T) =>
     distinct([...parts].flatMap((part) => draft.find(table, byPart(part))));
   // A product that is sold in several colours leaves its parts' colours open, so that each line can choose.
@@ -137,7 +141,7 @@ export function followParts(draft: Draft, parts: ReadonlySet<Id>): void {
     edit(draft, 'products', id, {
       parts: parts.map((part) => followProductPart(draft, before, part, colours.length > 0)),
     });
-  // A closed order's job may be printing still, or be reopened.
+  // Closed orders count too, because their jobs may still be printing or be reopened.
   const owners = findAll('jobs').flatMap(({ order }) => draft.get('orders', order) ?? []);
   for (const order of distinct([...findAll('orders'), ...owners])) {
     const items = order.items.map((item) => followItem(draft, before, item));

@@ -1,4 +1,4 @@
-/** Gives a product that was saved the order lines that wait for its SKUs, and queues its minimum stock. */
+/** After a product is saved, matches the order lines that wait for its SKUs, and queues its minimum stock. */
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { bySku } from '../state/keys.ts';

@@ -1,4 +1,7 @@
-/** Command handlers for orders. They decide what is wanted; `settle.ts` then releases what is not, and sets the state. */
+/**
+ * Command handlers for orders. They set what an order wants. `settle.ts` then releases any surplus parts and
+ * sets the order's state.
+ */
 import { z } from 'zod';
 import { DAY_MS } from '../../lib/time.ts';
 import { actorCan, needsApproval } from '../access/actor.ts';
@@ -58,8 +61,8 @@ export const jobsOf = (draft: Draft, { items }: Order) => items.flatMap(({ jobs 
 
 /**
  * Stores an order, and takes the parts that it lacks from stock or queues them.
- * @param before its items before an edit. Only an item that wants more than before is supplied, so changing the due
- * date does not queue a cancelled job again.
+ * @param before the order's items before an edit. Only an item that wants more than before is supplied, so
+ * changing the due date does not queue a cancelled job again.
  */
 export function* supplyOrder(
   draft: Draft,
@@ -67,7 +70,7 @@ export function* supplyOrder(
   meta: Meta,
   before: readonly OrderItem[] = [],
 ): Steps<CommandResult> {
-  // An undo can bring back a line for a part that has a new version by now.
+  // An undo can bring back a line whose part has since got a new version.
   const order = withLatestVersions(draft, reopenedIfOwed(given), meta);
   const items: OrderItem[] = [];
   for (const [position, item] of order.items.entries()) {
@@ -79,8 +82,8 @@ export function* supplyOrder(
     items.push(supplied);
     yield;
   }
-  // A closed order's parts may have been merged meanwhile. If `settle` moved its lines, the change would not be logged,
-  // and would block an undo.
+  // The parts of a closed order may have been merged meanwhile. Its lines are updated here, because a change
+  // made in `settle` is not logged and would block an undo.
   const lines = order.lines.map((line) => withCurrentPart(draft, line));
   draft.put('orders', { ...order, lines, items });
   return accept(order.id);
@@ -151,7 +154,7 @@ export const createOrder = steppedCommand(
       needsApproval: needsApproval(draft, meta),
       createdAt: meta.at,
     });
-    // A store's coupon may also cover the shipping.
+    // A store's discount is not checked, since its coupon may also cover the shipping.
     const tooHigh = storeOf(order) ? null : checkDiscounts(order);
     if (tooHigh) return refuse(tooHigh);
     draft.put('orders', order);
@@ -224,7 +227,9 @@ export function* updateOrder(draft: Draft, order: Order, given: Order, meta: Met
   return yield* supplyOrder(draft, edited, meta, order.items);
 }
 
-/** Includes finished jobs, since reports group them by customer. */
+/**
+ * Copies the order's customer to its jobs. That includes archived jobs, since reports group them by customer.
+ */
 function renameCustomer(draft: Draft, { items, customer }: Order): void {
   for (const id of items.flatMap(({ jobs }) => jobs)) {
     const archived = draft.get('jobs', id) ? undefined : draft.getArchived('jobs', id);
@@ -241,7 +246,10 @@ export function activeOrder(draft: Draft, id: Id): Order | CommandResult {
   return isActive(order) ? order : wrongState(order);
 }
 
-/** Whether any of an order is printed or printing, so that its submitter can no longer cancel it. */
+/**
+ * Whether any of an order's jobs has printed or is printing. Its submitter can then no longer cancel the
+ * order.
+ */
 export const isStarted = (jobs: readonly Job[]): boolean =>
   jobs.some(({ running, done }) => running + done > 0);
 
@@ -259,7 +267,7 @@ export const acceptQuote = command(
     if (quote.state !== 'quote') return refuse({ code: 'notQuote', params: { order: id } });
     if (isExpired(quote, meta.at)) return refuse({ code: 'quoteExpired', params: { order: id } });
     const dueAt = quote.dueAt ?? (quote.leadDays === null ? null : meta.at + quote.leadDays * DAY_MS);
-    // Parts may have been merged, and products added, since it was made.
+    // Since the quote was made, its parts may have been merged and its SKUs may have got products.
     const items = quote.items.map((item) => withCurrentPart(draft, item));
     const order: Order = { ...quote, state: 'open', dueAt, items, acceptedQuote: quotedFieldsOf(quote) };
     draft.put('orders', order);
@@ -285,7 +293,10 @@ export const requeueOrder = command(
   },
 );
 
-/** Fills in the lines of an order whose SKUs have become known, and finds their parts. */
+/**
+ * Matches an order's waiting lines to products where that is now possible, and takes their parts from stock
+ * or queues them.
+ */
 export function resolveSkusOf(draft: Draft, order: Order, meta: Meta): void {
   const expanded = order.lines.map((line) => expandSku(draft, line));
   const { lines, items } = withLines(

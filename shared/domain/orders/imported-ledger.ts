@@ -119,7 +119,7 @@ function withShipment(order: Order, shipment: Omit<Shipment, 'items'>, rows: rea
   return { ...order, shipments: [...order.shipments, { ...shipment, items }] };
 }
 
-/** Adds a return to the order. Null if the customer did not have those parts. */
+/** Adds a return to the order. Null if more parts come back than the customer has. */
 function withReturn(
   order: Order,
   returned: Omit<Return, 'items'>,

@@ -1,6 +1,6 @@
 /**
- * Brings back the records of a full export with their counts and costs. Their files need not be in the library yet: a
- * file has the same id when it is added again.
+ * Imports the parts, products and orders of a full export, with their counts and costs. Their files need not
+ * be in the library yet, since a file gets the same id when it is added again.
  */
 import { z } from 'zod';
 import { distinctBy } from '../../lib/arrays.ts';
@@ -87,7 +87,9 @@ const origin = { id: Id, createdAt: Timestamp };
 const options = (summary: string) =>
   ({ permission: 'data.import', summary, route: { creates: true } }) as const;
 
-/** Whether the plate is current, or its revisions lead to one of `plates` that is. */
+/**
+ * Whether the plate is the latest revision, or following `replacedBy` through `plates` leads to the latest.
+ */
 export function leadsToCurrent(plate: PartPlate, _position: number, plates: readonly PartPlate[]): boolean {
   let entry: PartPlate | undefined = plate;
   for (let steps = 0; entry?.replacedBy && steps < MAX_ITEMS; steps += 1)
@@ -245,8 +247,9 @@ const Item = Choice.extend({
 });
 
 /**
- * Gives the order an item's imported jobs, which arrive as ordinary ones, and returns those that it could take. A job
- * whose file is not in the library has no part yet.
+ * Links an item's imported jobs to the order, and returns the ids of those that could be linked. They were
+ * imported as jobs without an order. A job whose file is not in the library has no part yet, and gets the
+ * item's.
  */
 function adoptJobs(draft: Draft, order: Id, { jobs, part }: Pick<OrderItem, 'jobs' | 'part'>): Id[] {
   return jobs.filter((id) => {
@@ -307,7 +310,7 @@ export const importOrder = command(
     if (order === null) return refuse({ code: 'miscounted', params: { order: id } });
     const tooHigh = checkImportedRefunds(order);
     if (tooHigh) return refuse(tooHigh);
-    // A part that nothing needs any more may have been deleted.
+    // Only parts that are still wanted must exist. Any other may have been deleted.
     const part = unknownPart(
       draft,
       order.items.filter(({ wanted }) => isActive(order) && wanted > 0),

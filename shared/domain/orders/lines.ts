@@ -86,7 +86,10 @@ type Expanded = Readonly<{ line: OrderLine; items: readonly OrderItem[] }>;
 const NO_PART = { part: null, fileId: null, plateIndex: null, material: null };
 export const NO_PROGRESS = { wanted: 0, allocated: [], shipped: [], replacements: 0, jobs: [] };
 
-/** Sets what each item wants. The items of a removed line stay, because their jobs may still print and cost. */
+/**
+ * Sets each item's `wanted` from its line. The items of a removed line stay and want 0, because their jobs
+ * may still be printing and add to the order's cost.
+ */
 export function withLines(items: readonly OrderItem[], lines: readonly OrderLine[]): Contents {
   const quantities = new Map(lines.map(({ id, quantity, cancelled }) => [id, quantity - cancelled]));
   return {
@@ -139,7 +142,7 @@ export function expandSku(draft: Draft, line: OrderLine): Expanded {
   const terms = termsOf(product, choices);
   const priceCents = line.priceCents ?? terms.priceCents;
   const boughtParts = terms.boughtParts.filter(({ part }) => !onOtherLines.has(part));
-  // A product of bought parts alone is only picked, unless it carries the buyer's text.
+  // A product that has only bought parts needs no file, unless the line has a buyer's text.
   const isByHand =
     product.parts.length === 0 && (terms.boughtParts.length === 0 || buyersTexts({ values }).length > 0);
   return {
@@ -245,7 +248,10 @@ function hasColoursFromValues(draft: Draft, { product: id, sku, values }: OrderL
   );
 }
 
-/** A line that asks for something else is replaced, so that the parts printed so far do not count for it. */
+/**
+ * Applies an edit to a line. If it now asks for another part, colour or value, it is replaced by a new line,
+ * so that the parts printed so far do not count for it.
+ */
 function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput): Expanded | Refusal {
   const { quantity, name = old.name, priceCents = old.priceCents, discountCents = old.discountCents } = given;
   const found = lookUpPart(
@@ -336,7 +342,7 @@ export function* resolveLines(
       const expanded = old && !units ? editLine(draft, old, nextId, unit) : newLine(draft, nextId, unit);
       if ('code' in expanded) return expanded;
       if (expanded.line.id === nextId) nextId += 1;
-      // A line that a person replaces still follows the store's.
+      // The replacement keeps the `storeKey`, so that it still follows the store's line.
       const storeKey = old?.storeKey ?? input.storeKey;
       lines.push(storeKey === undefined ? expanded.line : { ...expanded.line, storeKey });
       items.push(...expanded.items);

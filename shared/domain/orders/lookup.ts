@@ -25,8 +25,9 @@ export function isFromSubmitter(draft: Draft, order: Order): boolean {
 }
 
 /**
- * The external id for an order from a store or a file. Earlier releases let submitters set one, and their orders must
- * not be taken for a buyer's: if a submitter's order has `etsy:42`, the buyer's gets `etsy:42+`.
+ * The external id for an order from a store or a file. Earlier releases let submitters set an external id,
+ * and such an order must not be mistaken for a buyer's: if a submitter's order has `etsy:42`, the buyer's
+ * gets `etsy:42+`.
  */
 export function shopsExternalId(shop: Draft | State, externalId: string): string {
   const draft = shop instanceof Draft ? shop : new Draft(shop);

@@ -39,8 +39,8 @@ function namesOrder(name: string, order: Order, hasText: boolean): boolean {
 }
 
 /**
- * How many characters of the buyer's text a name has. `Anna-Lena.stl` matches both Anna and Anna-Lena, and the longer
- * wins.
+ * The length of the buyer's texts that occur in a file's name. `Anna-Lena.stl` matches both Anna and
+ * Anna-Lena, and the longer match wins.
  */
 const matchedTextLength = (name: string, line: OrderLine) =>
   buyersTexts(withLikelyTexts(line)).reduce(
@@ -49,8 +49,8 @@ const matchedTextLength = (name: string, line: OrderLine) =>
   );
 
 /**
- * The personalised lines that a file's name may mean. Among an order's lines, the buyer's text decides, and then which
- * has no file yet. Several are left if that does not settle it.
+ * The personalised lines that a file's name may refer to. The line whose text matches best wins, and then a
+ * line that has no file yet. Several lines are returned if they are still tied.
  */
 export function linesNamedIn(library: Library, orders: Iterable<Order>, fileName: string): NamedLine[] {
   const name = wordsOf(fileName);

@@ -40,7 +40,10 @@ const oldParts = (draft: Draft, before: number) =>
     .values()
     .filter((part) => !isNeeded(draft, part));
 
-/** The file, if only these parts use it and it is not a profile. Two buyers who are both called Emma share one file. */
+/**
+ * Returns the file if only these parts use it and it is not a profile. Files can be shared: two buyers who
+ * are both called Emma get the same one.
+ */
 function fileOnlyOf(draft: Draft, parts: ReadonlySet<Part>, id: Id) {
   const file = draft.get('files', id);
   const isOnlyTheirs = draft.find('parts', byFile(id)).every((part) => parts.has(part));

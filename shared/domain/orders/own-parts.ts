@@ -1,4 +1,7 @@
-/** A personalised part belongs to one item of one line, so nothing that is printed for another can count for it. */
+/**
+ * Creates personalised parts. Each belongs to one item of one line, so parts printed for another line can
+ * never count for it.
+ */
 import { newRecord } from '../fields.ts';
 import { defaultPlate, libraryOf, mainMaterial } from '../parts/plates.ts';
 import { type Part, partFields } from '../parts/schema.ts';
@@ -13,8 +16,8 @@ import type { Product } from '../catalogue/schema.ts';
 type Origin = Pick<NonNullable<Part['personal']>, 'of' | 'position'>;
 
 /**
- * Gives an item a new part without files. Its name never has the buyer's text, which would reach notifications and
- * printers with it.
+ * Gives an item a new part without files. The part's name never has the buyer's text, because names appear in
+ * notifications and on printers.
  */
 export function withOwnPart(draft: Draft, item: OrderItem, { of, position }: Origin): OrderItem {
   const id = draft.newId('parts');
@@ -47,7 +50,7 @@ export function personalise(
   const hasText = product && chosen && carriesText(draft, product, chosen);
   if (!hasText && !draft.get('parts', item.part)?.template) return item;
   const material = item.material ?? mainMaterial(defaultPlate(libraryOf(draft), item)?.filaments ?? []);
-  // The part may be named after its sample, as in `Keychain Alex`.
+  // The product's name is preferred, since the part may be named after a sample, as in `Keychain Alex`.
   const name = product?.parts.length === 1 ? product.name : item.name;
   return withOwnPart(draft, { ...item, material, name }, { of: item.part, position: chosen?.position ?? 0 });
 }
@@ -72,7 +75,8 @@ export function textsFor({ lines, items }: Order, part: Id): string[] {
 }
 
 /**
- * Marks the values that a buyer probably typed, going by their options' names, on a line that has no product to say so.
+ * On a line without a product, marks the values that the buyer probably typed, judging by their options'
+ * names.
  */
 export const withLikelyTexts = (line: OrderLine): OrderLine =>
   hasUnknownSku(line)

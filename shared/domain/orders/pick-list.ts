@@ -21,7 +21,7 @@ export type ParcelRow = Readonly<{
   items: readonly Readonly<{ item: OrderItem; parts: Stock }>[];
 }>;
 
-/** Rows for the very same thing, added up. */
+/** The rows of several orders that ask for the same thing, added up. */
 type PickRow = ParcelRow & Readonly<{ orders: readonly Order[] }>;
 
 type PickList = Readonly<{
@@ -58,7 +58,10 @@ export function rowsOfShipment(order: Order, shipment: Shipment): ParcelRow[] {
   return rowsOf({ ...order, items }, parcelOf(order, shipment));
 }
 
-/** What a line's value means: with the alias `Rot` for `Red`, or a value `Cherry` that is printed in red, `Red`. */
+/**
+ * The colour or listed value that a line's value stands for. `Rot` gives `Red` if it is an alias of `Red`,
+ * and so does a value `Cherry` that is printed in red.
+ */
 function meaningOf(product: Product | undefined, { option, value }: OrderedValue): string {
   const listed = (product?.options ?? [])
     .filter((candidate) => option === '' || isCalled(candidate, option))
@@ -68,8 +71,8 @@ function meaningOf(product: Product | undefined, { option, value }: OrderedValue
 }
 
 /**
- * Equal for rows that are picked together. Red clips are one row, whether a store's option or the order form asked for
- * red.
+ * A key that is equal for rows that are picked together. Red clips are one row, whether a store's option or
+ * the order form asked for red.
  */
 function keyOf(order: Order, { line, units, items }: ParcelRow, product: Product | undefined): string {
   const parts = items.map(({ item, parts: picked }) => [item.part, item.perUnit, picked.map(stockKey)]);

@@ -15,7 +15,7 @@ export type PlateObject = LabelledObject &
     texts: readonly string[];
     order: Order | undefined;
     use: 'order' | 'stock' | 'discard';
-    /** Why it has been rejected already, or null. */
+    /** The reason for which the object was rejected, or null if it was not. */
     rejected: string | null;
   }>;
 
@@ -23,7 +23,7 @@ type Records = Pick<Shop, 'files' | 'parts' | 'jobs' | 'orders'>;
 
 const middleOf = (span: LabelledObject['x']) => (span ? (span[0] + span[1]) / 2 : 0);
 
-/** As one reads a page: the back row first, and each row from the left. */
+/** Sorts the objects like the words on a page: the back row first, and each row from the left. */
 function inReadingOrder(objects: readonly PlateObject[]): PlateObject[] {
   const rows: PlateObject[][] = [];
   for (const object of objects.toSorted((a, b) => middleOf(b.y) - middleOf(a.y))) {
@@ -34,7 +34,10 @@ function inReadingOrder(objects: readonly PlateObject[]): PlateObject[] {
   return rows.flatMap((row) => row.sort((a, b) => middleOf(a.x) - middleOf(b.x)));
 }
 
-/** Every object of a mixed print that has yet to be cleared, with any strays. Empty for another print. */
+/**
+ * Every object of a mixed print that has yet to be cleared, including strays. Empty if the print is not
+ * mixed.
+ */
 export function objectsOf(shop: Records, print: Print): PlateObject[] {
   if (print.members.length === 0) return [];
   const file = shop.files.get(print.fileId);

@@ -4,8 +4,8 @@ import { weakMemo } from '../../lib/weak-memo.ts';
 import { type Order, type OrderLine, refundedCentsOf, shippedUnits } from './schema.ts';
 
 /**
- * The share of `cents` that falls on the units after the first `from`, up to `to`, of `total`. Rounding the running
- * total makes the shares add up: 1.00 over 3 units is 0.33, 0.34 and 0.33.
+ * The share of `cents` for units `from` + 1 to `to`, out of `total` units. Rounding the running total makes
+ * the shares add up: 1.00 over 3 units is 0.33, 0.34 and 0.33.
  */
 export const shareOf = (cents: number, from: number, to: number, total: number): number =>
   Math.round((cents * to) / total) - Math.round((cents * from) / total);
@@ -23,10 +23,10 @@ export const listPriceOf = ({ priceCents, quantity }: OrderLine): number => (pri
 /** A line's list price less its own discount. */
 export const linePriceOf = (line: OrderLine): number => Math.max(0, listPriceOf(line) - line.discountCents);
 
-/** The set-up fee and the lines for work. */
+/** The set-up fee and the order's `work`, such as design or finishing. */
 export const workCentsOf = ({ setupCents, work }: Order): number => setupCents + sumBy(work, 'priceCents');
 
-/** What the customer pays on top of the lines for parts. */
+/** What the customer pays on top of the order's lines: set-up, work and shipping. */
 export const chargesOf = (order: Order): number => workCentsOf(order) + order.shippingCents;
 
 /** What the order's discount is taken from: everything but shipping. */
@@ -64,7 +64,7 @@ export function withDiscountOnLines(before: Order, after: Order): Order {
   };
 }
 
-/** What a line's units bring in, after the first `from` and up to `to`. */
+/** What units `from` + 1 to `to` of a line bring in, after discounts. */
 export const priceOfUnits = (order: Order, line: OrderLine, from: number, to: number): number =>
   shareOf(netPricesOf(order).get(line.id) ?? 0, from, to, line.quantity);
 
@@ -95,13 +95,14 @@ export function priceOf(order: Order) {
   return { cents: complete || cents > 0 ? cents : null, complete };
 }
 
-/** The tax that a quote adds to its price. */
+/** The tax that is added to a quote's price, in cents. */
 export const taxOf = (order: Order): number =>
   Math.round(((priceOf(order).cents ?? 0) * (order.taxPercent ?? 0)) / 100);
 
 /**
- * A store's order earns what was paid, however its lines are edited: a third hook on an order that paid 20.00 for two is
- * a discount of 10.00. Only a discount that a person types, or a price that was missing, changes what it earns.
+ * Adjusts the discounts of an edited store order so that it still earns what the buyer paid. If a third hook
+ * is added to an order that paid 20.00 for two, the line gets a discount of 10.00. The total changes only if
+ * a person types a discount or fills in a missing price.
  */
 export function withSamePayment(before: Order, after: Order): Order {
   const oldLines = new Map(before.lines.map((line) => [line.id, line]));

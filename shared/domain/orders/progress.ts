@@ -23,7 +23,7 @@ export type PartCounts = Readonly<{
   wanted: number;
   /** The parts that are set aside or shipped, less those that are to be replaced. */
   good: number;
-  /** Those of `good` that are still in the shop. */
+  /** The `good` parts that have not been shipped yet. */
   allocated: number;
   /** Parts that are neither good nor in a job, because someone cancelled the job. `order.requeue` queues them. */
   missing: number;

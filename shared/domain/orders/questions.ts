@@ -1,4 +1,7 @@
-/** What a person must say before the lines that wait can be made. Each product, option and value is asked about once. */
+/**
+ * The questions that a person must answer before waiting order lines can be made. Each product, option and
+ * value is asked about once.
+ */
 import { distinct, distinctBy } from '../../lib/arrays.ts';
 import { getOrAdd } from '../../lib/maps.ts';
 import type { Shop } from '../model.ts';
@@ -23,8 +26,8 @@ type Subject =
   /** The product has no such option. `values` are those that were ordered, and may be buyers' texts. */
   | ({ type: 'option'; product: Id; option: string; values: string[] } & Suggestion<OptionSuggestion>)
   /**
-   * The option has no such value. An empty one means that the lines have none: give each its own with `order.edit`, or
-   * answer for all such lines.
+   * The option has no such value. An empty `value` means that the lines give none for this option. Then give
+   * each line its own with `order.edit`, or answer once for all such lines.
    */
   | ({
       type: 'value';
@@ -43,7 +46,10 @@ type Subject =
       entries: readonly string[];
       quantity: number;
     } & Suggestion<never>)
-  /** The text may mean that none is wanted. Answer as for an empty value, or with `sameOnAll` as the lines' `texts`. */
+  /**
+   * The buyer's text, such as "none", may mean that no text is wanted. Answer as for an empty value, or set
+   * the lines' `texts` to `sameOnAll` to print it as it is.
+   */
   | ({ type: 'declined'; product: Id; option: string; value: string } & Suggestion<never>);
 
 /** `lines` are those that wait for the answer, oldest order first. */
@@ -124,11 +130,11 @@ export function openQuestions(shop: QuestionShop): Question[] {
             askAbout(product, order.id, line, unknown),
           )
         : [];
-      // A bundle waits for the answers about its contents.
+      // A bundle needs no question of its own while the SKUs that it contains are being asked about.
       if (product && asked.length === 0 && order.lines.some((other) => bundlesUnknownSku(line, other)))
         continue;
-      // A line may have nothing left to ask, as when the shop has since bought its colour. It then asks to confirm its
-      // product, which queues it.
+      // A waiting line may have no open question, as when the shop has since bought its colour. The person is
+      // then asked to confirm its product, which queues the line.
       for (const question of asked.length > 0 ? distinct(asked) : [askAboutSku(line, line.sku, product)])
         question.lines.push({ order: order.id, line: line.id });
     }

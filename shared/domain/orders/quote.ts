@@ -1,4 +1,4 @@
-/** What a customer was offered. */
+/** Reads an order as its quote showed it to the customer. */
 import { isPriced } from './price.ts';
 import { AcceptedQuote, type Order } from './schema.ts';
 

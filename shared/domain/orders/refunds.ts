@@ -97,7 +97,10 @@ export function unlessBelowRefunded(draft: Draft, before: Order, result: Command
   return isBelow ? refuse({ code: 'belowRefunded', params }) : result;
 }
 
-/** Refuses imported refunds above the price of all that was ordered. They may exceed what a cancellation has left. */
+/**
+ * Refuses imported refunds that exceed the price of everything that was ordered. Cancelled units count too,
+ * since the refunds may be older than the cancellation.
+ */
 export function checkImportedRefunds(order: Order): Refusal | null {
   const lines = order.lines.map((line) => ({ ...line, cancelled: 0 }));
   const params = {

@@ -95,8 +95,8 @@ function rejectedAfterClearing(draft: Draft, job: Id): number {
 }
 
 /**
- * Call after `job.reject`. It refuses to reject parts that have been shipped. Those come back as a return, which says
- * whether they are restocked or replaced.
+ * Call after `job.reject`. Returns a refusal if the rejected parts have been shipped already. Those have to
+ * be entered as a return, which says whether they are restocked or replaced.
  */
 export function checkUnshipped(draft: Draft, job: Id): CommandResult | null {
   const members = draft

@@ -24,7 +24,10 @@ import { nextNumberOf, type Order } from './schema.ts';
 import type { Return, ShippedParts } from './shipment-schema.ts';
 import { ItemQuantities } from './shipping.ts';
 
-/** What the customer has of an item, with a row for each version of its part, the oldest first. */
+/**
+ * The parts of an item that were shipped and not returned, with a row for each version of the part, oldest
+ * first.
+ */
 export function keptByCustomer({ shipments, returns }: Order, item: number): ShippedParts[] {
   const rowsIn = (records: readonly Pick<Return, 'items'>[]) =>
     records.flatMap(({ items }) => items).filter((row) => row.item === item);
@@ -56,7 +59,7 @@ function returnedRows(order: Order, item: number, count: number): ShippedParts[]
   });
 }
 
-/** The order's items with a return's replacements added, or with -1 taken away again. */
+/** The order's items with a return's replacements added, or subtracted if `sign` is -1. */
 export const withReplacements = ({ items }: Order, { items: rows, replace }: Return, sign: 1 | -1) =>
   items.map((item, position) => {
     const count = sumBy(rows, (row) => (replace && row.item === position ? countOf(row.parts) : 0));
@@ -94,7 +97,7 @@ export function removeReturn(draft: Draft, { id }: Order, returned: Return): Com
   return edit(draft, 'orders', id, { items, returns: order.returns.slice(0, -1) });
 }
 
-/** Returns parts, unless the customer does not have that many. */
+/** Records a return. It is refused if more parts come back than the customer has. */
 export function returnParts(
   draft: Draft,
   order: Order,

@@ -290,7 +290,10 @@ export const isClosed = ({ state }: Pick<Order, 'state'>) => state === 'delivere
 /** Whether the order is a real one, and so neither a quote nor cancelled. */
 export const isOrdered = ({ state }: Pick<Order, 'state'>) => state !== 'quote' && state !== 'cancelled';
 
-/** @param now epoch milliseconds */
+/**
+ * Whether the order is a quote that has expired.
+ * @param now epoch milliseconds
+ */
 export const isExpired = ({ state, expiresAt }: Pick<Order, 'state' | 'expiresAt'>, now: number) =>
   state === 'quote' && expiresAt !== null && expiresAt < now;
 

@@ -2,7 +2,7 @@
 import { customerKey, normaliseQuery } from '../jobs/search.ts';
 import type { Order } from './schema.ts';
 
-/** What finds an order besides its id and customer. */
+/** The texts that a search matches, besides the order's id and customer. */
 export const keywordsOf = ({ externalId, note, lines }: Order): readonly string[] => [
   externalId ?? '',
   note,

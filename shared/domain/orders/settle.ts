@@ -127,7 +127,7 @@ function balanceOrder(draft: Draft, id: Id, before: Order | undefined, meta: Met
   const stored = draft.get('orders', id) as Order;
   const order = withLatestVersions(draft, reopenedIfOwed(stored), meta);
   const items = order.items.map((given, position) => {
-    // Its parts may have been merged while it was closed.
+    // The order's parts may have been merged while it was closed.
     const item = followSlicing(draft, order, withCurrentPart(draft, given), meta);
     const needed = neededParts(order, item);
     if (needed < 0) return withoutSurplus(draft, item, -needed);
@@ -147,7 +147,10 @@ function withoutSurplus(draft: Draft, item: OrderItem, surplus: number): OrderIt
   return { ...item, allocated: rest };
 }
 
-/** The fields of a print that `allocate` depends on. Metering changes none of them, so it causes no new allocation. */
+/**
+ * The fields of a print that `allocate` depends on. A progress reading changes none of them, so it causes no
+ * new allocation.
+ */
 const allocationInputsOf = (print: Print | undefined) =>
   print && [
     [print.job, print.outcome, print.parts, goodPartsOn(print), print.madeOf, print.substitute],
@@ -203,7 +206,7 @@ function updateState(draft: Draft, id: Id, before: Order | undefined): void {
   const order = draft.get('orders', id) as Order;
   const shippedAt = order.shipments.at(-1)?.at ?? null;
   const isUnshipped = order.shipments.length < (before?.shipments.length ?? 0);
-  // Undoing the parcel of a replacement leaves the earlier delivery.
+  // If the shipment of a replacement is undone, the order keeps the date of its earlier delivery.
   const earlierDelivery = order.returns.length > 0 ? shippedAt : null;
   const deliveredAt = isUnshipped && order.deliveredAt !== null ? earlierDelivery : order.deliveredAt;
   if (!isOrdered(order)) edit(draft, 'orders', id, { readyAt: null, deliveredAt });

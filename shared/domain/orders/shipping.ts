@@ -95,7 +95,7 @@ function shippedLines(draft: Draft, order: Order, parcel: Parcel): ShippedLine[]
   });
 }
 
-/** Takes a shipment's bought parts and packaging from stock, or with -1 puts them back. */
+/** Takes a shipment's bought parts and packaging from stock, or puts them back if `sign` is -1. */
 function takeBoughtParts(draft: Draft, shipment: Shipment, sign: 1 | -1): void {
   for (const { part, quantity } of boughtPartsIn(shipment)) {
     const bought = draft.get('parts', part)?.bought;

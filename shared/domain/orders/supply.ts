@@ -41,8 +41,8 @@ export function trySupplyItem(draft: Draft, order: Order, given: OrderItem, meta
 }
 
 /**
- * Sets parts from the shelf aside for the item. This jumps no queue: if a waiting job could use them, they would not be
- * on the shelf.
+ * Sets parts from stock aside for the item. No earlier order loses out, since parts that a waiting job could
+ * use would not be in stock.
  */
 function withStock(draft: Draft, order: Order, item: OrderItem, meta: Meta): OrderItem {
   if (awaitsVersionAnswer(getPart(draft, item.part))) return item;

@@ -9,7 +9,7 @@ import { holdFields } from '../jobs/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import { dueUnits, type Order, type OrderLine, soldUnits } from './schema.ts';
 
-/** How many `units` of the `lines` have to be cancelled. */
+/** A store's line of which a person must still cancel `units`, choosing among our `lines`. */
 type Undecided = Readonly<{ key: string; units: number; lines: readonly OrderLine[] }>;
 
 export const undecidedOf = (order: Order): Undecided[] =>
@@ -23,7 +23,9 @@ export const undecidedOf = (order: Order): Undecided[] =>
 export const isLineUndecided = (order: Order, line: OrderLine): boolean =>
   undecidedOf(order).some(({ key }) => key === line.storeKey);
 
-/** Keeps the jobs of undecided lines on hold, and releases them with the answer. */
+/**
+ * Keeps the jobs of undecided lines on hold, and resumes them once a person has cancelled the refunded units.
+ */
 export function holdUndecided(draft: Draft, order: Order, before: Order | undefined): void {
   const keysIn = (version?: Order) => (version ? undecidedOf(version).map(({ key }) => key) : []);
   const undecidedKeys = keysIn(order);

@@ -84,12 +84,15 @@ function unmatchLines(draft: Draft, { id, before, after }: ActivityChange): void
       priceCents: isProductPrice ? null : line.priceCents,
     };
   });
-  // No line has the id 0.
+  // No line has the id 0, so these items no longer want anything.
   const items = order.items.map((item) => (waitingLine(item.line) ? { ...item, line: 0 } : item));
   edit(draft, 'orders', id, withLines(items, lines));
 }
 
-/** Removes the order's latest return, rejection or shipment, or adds it again. Null if the activity has changed none. */
+/**
+ * Removes the order's latest return, rejection or shipment, or adds it again. Null if the activity changed
+ * none of the three.
+ */
 function revertRecords(draft: Draft, order: Order, before: Partial<Order>): CommandResult | null {
   const { shipments = order.shipments, returns = order.returns, rejects = order.rejects } = before;
   const current = () => draft.get('orders', order.id) ?? order;
@@ -117,7 +120,10 @@ function revertRecords(draft: Draft, order: Order, before: Partial<Order>): Comm
   return results.find(({ ok }) => !ok) ?? results[0] ?? null;
 }
 
-/** The record that only the longer list has, and whether the undo removes it, because that list is `now`. */
+/**
+ * Compares two lists of which one may have an extra record at its end. Returns that record, and whether the
+ * undo removes it, which it does if `now` is the longer list.
+ */
 const differenceOf = <T>(now: readonly T[], before: readonly T[]): [T | undefined, boolean] => [
   now.length === before.length ? undefined : (now[before.length] ?? before[now.length]),
   now.length > before.length,
@@ -131,7 +137,7 @@ function revertOrder(draft: Draft, order: Order, before: Partial<Order> | null, 
   // A return may have come with a refund.
   if (reverted) return reverted.ok ? edit(draft, 'orders', id, { refunds: before.refunds }) : reverted;
   const restored = { ...order, ...before, ...withLines(order.items, before.lines ?? order.lines) };
-  // Cancelling units again must not reach those that have been shipped since.
+  // Redoing a cancellation must not cancel units that have been shipped since.
   if (restored.lines.some((line) => dueUnits(restored, line) < 0))
     return refuse({ code: 'changedSince', params: { kind: 'order', id } });
   const isReopened = !isOrdered(order) && isActive(restored);
@@ -148,8 +154,9 @@ function revertOrder(draft: Draft, order: Order, before: Partial<Order> | null, 
 }
 
 /**
- * What an activity did to a part's stock, as signed entries. For an undo, this is the opposite of the activity that it
- * undid, because its own changes leave out the parts that it took back from orders.
+ * What an activity did to a part's stock, as signed entries. For an undo, it is the opposite of what the
+ * undone activity did. The undo's own changes cannot be used, since they leave out the parts that it took
+ * back from orders.
  */
 function stockChange(draft: Draft, { undoes, changes }: Activity, part: Id): Stock {
   const undone = draft.getArchived('activity', undoes);
@@ -202,14 +209,15 @@ function revertParts(draft: Draft, activity: Activity, meta: Meta): CommandResul
   }
   for (const { id, before } of changes)
     if (typeof before?.mergedInto === 'string') mergeInto(draft, id, before.mergedInto);
-  // If the activity created a part from another's plates, whatever the new part has gained since goes to that other
-  // part.
+  // If the activity split a new part off another, the new part is merged back, with whatever it has gained
+  // since.
   const [first, source] = changes;
   if (first?.before === null && source !== undefined) mergeInto(draft, first.id, source.id);
-  // Meanwhile the two parts may have become versions of each other the other way round.
+  // The undo would create a loop of versions if the old part has since been made the newer version of the
+  // other.
   const circular = changes.find(({ id }) => latestVersion(libraryOf(draft), id)?.supersededBy);
   if (circular) return changedSince(circular);
-  // The approval of a slice may also have been that of its profile.
+  // Approving a slice may also have approved its profile, which is undone too.
   for (const { table, id, before } of activity.changes)
     if (table === 'files' && before?.approvedVersions) edit(draft, table, id, before);
   for (const { id } of changes) restock(draft, id, meta);

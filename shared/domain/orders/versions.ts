@@ -17,13 +17,13 @@ import { addStock } from '../inventory/stock.ts';
 import { NO_PROGRESS } from './lines.ts';
 import { trySupplyItem } from './supply.ts';
 
-/** No line has this id, so its items want nothing. */
+/** No line has this id, so an item that points to it wants nothing. */
 const NO_LINE = 0;
 
 /**
- * Moves each item to the latest version. An item with 4 of its 10 old clips set aside gives those up, to be scrapped,
- * and wants 10 new ones. Jobs that have not printed move with it. Those that have printed stay behind in an item that
- * wants nothing, so that their parts and rejects still count for the old version.
+ * Moves each item to the latest version. An item with 4 of its 10 old clips set aside releases those 4 to be
+ * scrapped, and wants 10 new ones. Jobs that have not printed move with it. Those that have printed stay
+ * behind in an item that wants nothing, so that their parts and rejects still count for the old version.
  */
 export function withLatestVersions(draft: Draft, order: Order, meta: Meta): Order {
   const isOld = (item: OrderItem) => item.wanted > 0 && inLatestVersion(draft, item) !== item;

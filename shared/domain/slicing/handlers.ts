@@ -1,4 +1,7 @@
-/** The commands with which people steer slicing, and those with which workstations claim it and hand in its results. */
+/**
+ * Command handlers for slicing. People request, approve and cancel it, and workstations claim tasks and
+ * report their results.
+ */
 import { z } from 'zod';
 import { HOUR_MS } from '../../lib/time.ts';
 import { actorCan } from '../access/actor.ts';
@@ -45,7 +48,10 @@ import { canSlice } from './workstations.ts';
 /** A part keeps one request for each material, and an order rarely asks for more materials than this. */
 const MAX_REQUESTS = 5;
 const MAX_APPROVED_ORDERS = 100;
-/** Older requests are dropped, so that a new profile does not slice every model that was ever quoted. */
+/**
+ * How long a request is kept. Older ones are dropped, so that a new profile does not slice every model that
+ * was ever quoted.
+ */
 const REQUEST_MS = HOUR_MS;
 
 export function requireModel(draft: Draft, id: Id): ModelPart | CommandResult {
@@ -75,7 +81,8 @@ export const slicePart = command(
     if (!isSameValue(asked, named.model.settings) && !actorCan(draft, meta, 'jobs.manage'))
       return forbidden('jobs.manage');
     const isScaled = scalePercent !== scaleOf(named);
-    // A personalised part has no other order, so it is scaled in place until some of it has been printed.
+    // Scaling normally creates a new part. A personalised part has only one order, so it is scaled in place,
+    // unless some of it has been printed.
     const jobs = isScaled && named.personal ? draft.find('jobs', byPart(named.id)) : [];
     if (isStarted(jobs) || jobs.some(({ coveredParts }) => coveredParts > 0))
       return refuse({ code: 'notShared', params: { name: named.name } });
@@ -106,7 +113,10 @@ export const slicePart = command(
   },
 );
 
-/** Deletes the slices that a person has looked at and did not want. */
+/**
+ * Deletes the slices that still wait for approval, once a person has changed the settings instead of
+ * approving them.
+ */
 function dropUnreviewed(draft: Draft, { id }: ModelPart): void {
   const current = () => draft.get('parts', id) as ModelPart;
   const printing = [...draft.all('prints')].filter(hasLiveAttempt).map(({ fileId }) => fileId);
@@ -206,7 +216,7 @@ export const OfTask = z.object({
   profile: Sha256.nullable(),
   source: Slice.shape.source,
   holder: Holder,
-  /** The task is the part's `mix`. */
+  /** Present if the task is the mixed plate in the part's `mix`. */
   isMix: z.literal(true).optional(),
 });
 type OfTask = z.output<typeof OfTask>;
@@ -237,7 +247,10 @@ export function findClaim(draft: Draft, task: OfTask) {
     : undefined;
 }
 
-/** Claims a task, renews the claim, or takes it over from a workstation that has not renewed it since `replaces`. */
+/**
+ * Claims a task or renews the claim. It takes over another workstation's claim only if that claim's
+ * `renewedAt` still equals `replaces`.
+ */
 export const claimSlice = command(
   { permission: null },
   OfTask.extend({ percent: Count.max(100), replaces: Count.nullable() }),
@@ -272,7 +285,8 @@ export const failSlice = command(
     const found = findClaim(draft, body);
     if (found === undefined) return STALE;
     const { mix } = slicingOf(draft, body.part);
-    // A mixed plate that fails is no problem of its parts: each is printed on its own plate instead.
+    // A failed mixed plate is not recorded as a problem of its parts. Each is printed on its own plate
+    // instead.
     if (body.isMix && body.problem.code !== 'unavailable')
       return saveSlicing(draft, body.part, {
         attempts: found.others,
@@ -285,7 +299,10 @@ export const failSlice = command(
   },
 );
 
-/** Adds the result to the library and to its part in one step. Only the claim's holder can, so the part gets it once. */
+/**
+ * Adds the sliced file to the library and to its part in one step. Only the workstation that holds the claim
+ * can do so, which keeps the part from getting the plate twice.
+ */
 export const finishSlice = command(
   { permission: null },
   OfTask.extend({
@@ -293,7 +310,7 @@ export const finishSlice = command(
     quantity: Parts,
     ...Slice.pick({ isFull: true, warnings: true, standsAlone: true }).shape,
     area: Slice.shape.area,
-    /** Why the plate has only one copy, if more may fit another time. */
+    /** Why the plate has only one copy, if a later try may fit more. */
     problem: SliceProblem.optional(),
   }),
   (draft, { file, quantity, isFull, warnings, standsAlone, area = null, problem, ...task }, meta) => {
@@ -301,19 +318,21 @@ export const finishSlice = command(
     if (found === undefined || !hasModel(found.part)) return STALE;
     const { part, attempt, others } = found;
     const profile = draft.get('files', task.profile);
-    // Another part may have the same geometry, and so get the very same plate.
+    // The file may be in the library already, if another part with the same geometry was sliced into the same
+    // plate.
     if (task.profile !== null && (!profile?.profile || draft.isTaken('files', file.id))) return STALE;
     if (profile && isExperimental(profile) && !canSlice(draft.get('slicers', task.holder), profile))
       return STALE;
     draft.event = 'unlogged';
     addFile.handle(draft, file, meta);
-    // A conversion may be in the library already, under another person's name.
+    // A converted STEP file may be in the library already from another sender, so the part's submitter is
+    // added.
     if (part.submittedBy !== null)
       addSender(draft, file.id, { id: part.submittedBy, name: file.name, at: meta.at });
     saveSlicing(draft, part.id, { attempts: problem ? [...others, { ...attempt, problem }] : others });
     if (profile === undefined)
       return edit(draft, 'parts', part.id, { model: { ...part.model, meshId: file.id } });
-    // The profile's end code comes with its settings.
+    // The plate has the profile's end G-code, so it ejects its parts if the profile does.
     edit(draft, 'files', file.id, { ejects: profile.ejects, inheritsEjection: profile.ejects });
     const doubt = doubtAbout(meshOf(libraryOf(draft), part), part.model.settings);
     const needsReview =

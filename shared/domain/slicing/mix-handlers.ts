@@ -1,4 +1,4 @@
-/** The commands that ask for a mixed plate, and hand one in. */
+/** The commands that request a mixed plate and report the sliced result. */
 import { z } from 'zod';
 import { sumBy } from '../../lib/arrays.ts';
 import { addFile, NewFile, markQueued } from '../files/handlers.ts';
@@ -22,7 +22,10 @@ import { isUnproven } from '../files/profiles.ts';
 const isPending = (draft: Draft, part: Id, at: number) =>
   at - (slicingOf(draft, part).mix?.at ?? 0) < MINUTE_MS;
 
-/** The leader asks for the plate that a printer is about to start. It replaces any request for one of these jobs. */
+/**
+ * Sent by the leader to request the mixed plate that a printer should start next. It replaces any earlier
+ * request that has one of these jobs.
+ */
 export const requestMix = command(
   { permission: null },
   MixRequest.pick({ profile: true, members: true }),
@@ -30,7 +33,8 @@ export const requestMix = command(
     const jobs = request.members.map(({ job }) => job);
     const part = draft.get('jobs', jobs[0])?.part;
     if (!part || !draft.get('files', request.profile)?.profile) return STALE;
-    // Dispatch and the plan may both ask for the same plate. The second request must not restart the wait for it.
+    // The dispatcher and the plan may both request the same plate. The second request must not restart the
+    // wait for it.
     if (isSameValue(slicingOf(draft, part).mix?.members, request.members) && isPending(draft, part, at))
       return STALE;
     draft.event = 'unlogged';
@@ -71,7 +75,7 @@ export const finishMix = command(
         if (entry.member?.isAutomatic && entry.member.state === 'withdrawn' && entry.fileId !== file.id)
           dropMixedPlate(draft, entry);
     addFile.handle(draft, file, meta);
-    // The profile's end code comes with its settings.
+    // The plate has the profile's end G-code, so it ejects its parts if the profile does.
     edit(draft, 'files', file.id, { ejects: profile.ejects, inheritsEjection: profile.ejects });
     addMembers(draft, { fileId: file.id, plateIndex: plate.index }, contentsOf(draft, plate), ({ id }) => ({
       isAutomatic: true,
@@ -128,7 +132,7 @@ export const mixFile = command(
       if (entryOf(shopPart, ref)?.member) edit(draft, 'parts', shopPart.id, { plates: others });
       else if (isUsed || shopPart.model || others.length > 0)
         return refuse({ code: 'otherPart', params: { name: shopPart.name } });
-      // The upload has made a part of the plate, which nobody has used.
+      // The upload created a part for this plate. Nobody has used that part, so it can go.
       else draft.remove('parts', shopPart.id);
     }
     markQueued(draft, ref);

@@ -1,4 +1,7 @@
-/** What PrintRaft puts on one plate by itself. See docs/development/orders-and-parts.md#mixed-plates. */
+/**
+ * Chooses the parts that PrintRaft combines on one mixed plate. See
+ * docs/development/orders-and-parts.md#mixed-plates.
+ */
 import type { BedArea } from '../ejection/reach.ts';
 import { canSharePlate, isHeldOrPending } from '../jobs/mixing.ts';
 import type { Job, LibraryFile } from '../model.ts';
@@ -9,7 +12,10 @@ import type { Id } from '../text.ts';
 import { footprintOf, meshOf } from './models.ts';
 import { GAP_MM, Packing, roomOn, type Size, SMALL_BED } from './packing.ts';
 
-/** PrusaSlicer needs about a gigabyte of memory for this many triangles. Those of each copy count. */
+/**
+ * The most triangles on one plate, counting every copy. PrusaSlicer needs about a gigabyte of memory for this
+ * many.
+ */
 export const MAX_MIXED_TRIANGLES = 3_000_000;
 
 /** The parts of a job that could go on a mixed plate. */
@@ -24,7 +30,7 @@ export type Mixable = Readonly<{
   mg: number;
 }>;
 
-/** Whether a job counts on a mixed plate that has been sliced. */
+/** Whether a mixed plate has been sliced for this job and has yet to be printed. */
 const hasMixedPlate = ({ plates }: Part, job: Job) =>
   plates.some(({ member }) => member?.state === 'open' && member.jobs.includes(job.id));
 
@@ -35,15 +41,16 @@ function restOf(slices: readonly LibraryPlate[], waiting: number): number {
 }
 
 /**
- * Null unless the job is an order's, may start, and its model has been sliced alone with the profile, and approved.
- * @param waiting the parts that it has yet to start
+ * The parts of a job that can be mixed. Null unless the job belongs to an order and may start, and its model
+ * has an approved slice of its own with this profile.
+ * @param waiting how many parts the job has yet to start
  */
 export function mixableOf(library: Library, job: Job, waiting: number, profile: Id): Mixable | null {
   const part = job.order === null || job.completedAt !== null ? undefined : findPart(library, job.part);
   const model = part?.model;
   if (!model || isHeldOrPending(job) || !canBeNamed(part) || hasMixedPlate(part, job)) return null;
   const mesh = meshOf(library, part);
-  // The slicer closes holes only in a model that it reads alone.
+  // A mesh with holes is not mixed, since the slicer repairs only a model that it slices alone.
   if (mesh === null || mesh.isOpen) return null;
   const slices = platesOf(library, part).filter(({ slice }) => slice?.profile === profile);
   const [alone] = slices;
@@ -69,7 +76,7 @@ export const canMix = (a: Mixable, b: Mixable): boolean =>
   a.part.model.settings.infillPercent === b.part.model.settings.infillPercent &&
   canSharePlate(a.job, b.job);
 
-/** The part of a profile's bed that its printers can clear. */
+/** The size of a profile's bed, reduced to the `area` that its self-clearing printers can clear. */
 export function bedOf({ plates: [plate] }: LibraryFile, area: BedArea | null): Size {
   const { widthMm, depthMm } = plate?.buildVolume ?? {};
   return {
@@ -82,18 +89,18 @@ export type Limits = Readonly<{
   bed: Size;
   /** When the plate would start, in epoch ms. */
   startAt: number;
-  /** When it should be finished, such as at closing time. */
+  /** When the plate should be finished, such as at closing time. */
   endBy: number;
-  /** When parts that are finished at some time reach their orders. */
+  /** When the parts reach their orders if the plate ends at `endAt`. */
   readyAt: (endAt: number) => number;
-  /** The filament that is left for it. */
+  /** The filament that is available for the plate. */
   mg: number;
 }>;
 
 /**
- * Fills a plate in queue order. It stops before a member becomes late or the plate misses `endBy`: with 60 minutes left, it
- * takes eight tags of 7 minutes.
- * @returns the members with `lead` first, or only that if nothing else goes with it
+ * Fills a plate in queue order. It stops before a member becomes late or the plate misses `endBy`: with 60
+ * minutes left, it takes eight tags of 7 minutes.
+ * @returns the members with `lead` first, or `lead` alone if nothing else fits
  */
 export function fillPlate(lead: Mixable, queue: Iterable<Mixable>, limits: Limits): Mixable[] {
   const { bed, startAt, readyAt } = limits;

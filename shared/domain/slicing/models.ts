@@ -5,11 +5,11 @@ import type { Library } from '../parts/plates.ts';
 import type { Part, SliceSettings, UNIT_SCALES } from '../parts/schema.ts';
 import type { Size } from './packing.ts';
 
-/** Null without a model, and for a STEP file until a slicer has converted it. */
+/** The mesh of a part's model. Null if it has no model, or a STEP file that no slicer has converted yet. */
 export const meshOf = ({ files }: Pick<Library, 'files'>, { model }: Part): Mesh | null =>
   files.get(model?.meshId)?.mesh ?? null;
 
-/** For each side that lies down, the model's axes that become the width, the depth and the height. */
+/** For each side that can face the bed, the model's axes that become the width, the depth and the height. */
 const AXES = {
   bottom: [0, 1, 2],
   top: [0, 1, 2],
@@ -42,7 +42,10 @@ export function likelyUnit(
 export const doubtAbout = (mesh: Mesh | null, settings: SliceSettings) =>
   mesh?.loses ?? (mesh && likelyUnit(mesh, settings)) ?? undefined;
 
-/** A part may be turned on the bed by a right angle. A printer of unknown size fits. */
+/**
+ * Whether a size fits a printer, if need be after turning it on the bed by 90°. Anything fits a printer of
+ * unknown size.
+ */
 function fits(
   [width = 0, depth = 0, height = 0]: readonly number[],
   { widthMm, depthMm, heightMm }: Printer,

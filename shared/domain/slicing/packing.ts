@@ -3,12 +3,15 @@ import type { Placement } from '../parts/schema.ts';
 
 /** In mm. */
 export type Size = Readonly<{ width: number; depth: number }>;
-/** The front left corner of a box. A turned one is as wide as it was deep. */
+/** The front left corner of a box. If it is turned by 90°, its width and depth are swapped. */
 export type Place = Readonly<{ x: number; y: number; isTurned: boolean }>;
 
 type Row = { y: number; depth: number; width: number };
 
-/** Boxes keep the place that they get, so a plate can be filled in queue order until the next does not fit. */
+/**
+ * Packs boxes in rows. A box never moves once it is placed, so a plate can be filled in queue order until the
+ * next box does not fit.
+ */
 export class Packing {
   readonly #room: Size;
   readonly #gapMm: number;
@@ -71,17 +74,20 @@ export const GAP_MM = 6;
 export const TOWER_MM = 50;
 /** Room for a skirt, and for the line that primes the nozzle. */
 const MARGIN_MM = 10;
-/** A Prusa Mini's or an A1 mini's, which nearly any other bed holds. */
+/** The bed of a Prusa Mini or an A1 mini. What fits on it fits on nearly any other bed. */
 export const SMALL_BED: Size = { width: 180, depth: 180 };
 
-/** What is left of a bed for objects, as long as its slicer's settings are not known. */
+/**
+ * The room for objects on a bed, after allowing for margins and a wipe tower. It is an estimate for when the
+ * slicer's settings are not known.
+ */
 export const roomOn = ({ width, depth }: Size, colours: number): Size => ({
   width: width - 2 * MARGIN_MM,
   depth: depth - 2 * MARGIN_MM - (colours > 1 ? TOWER_MM : 0),
 });
 
 export type Copy = Place & Readonly<{ name: string }>;
-/** A model on a plate. Its bodies get the `tools` in turn, which count from 0. */
+/** A model on a plate. `tools` has the tool for each of its bodies, counted from 0. */
 export type PlacedModel = Readonly<{
   placement: Placement;
   tools: readonly number[];
@@ -91,8 +97,9 @@ export type PlacedModel = Readonly<{
 export type PlacedFile = PlacedModel & Readonly<{ id: string }>;
 
 /**
- * Arranges models around `middle`. A model's origin is the front left corner of its box, as it was before it was turned.
- * @returns the copies of each model, which are fewer than its names if the room is full
+ * Arranges models around `middle`. A model's origin is the front left corner of its box, as it was before it
+ * was turned.
+ * @returns the copies of each model, one for each of its `names` until the room is full
  */
 export function arrangeModels(
   models: readonly Readonly<{ size: Size; names: readonly string[] }>[],

@@ -1,4 +1,6 @@
-/** The commands with which a workstation says which programs it has. Where they are installed never enters the log. */
+/**
+ * The commands with which a workstation reports its slicers and OpenSCAD. Their paths never enter the log.
+ */
 import { z } from 'zod';
 import { Holder } from '../files/handlers.ts';
 import { SLICER_NAMES } from '../files/schema.ts';

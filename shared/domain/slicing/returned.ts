@@ -1,4 +1,4 @@
-/** Takes back a plate that a person has sliced from a download. */
+/** Recognises the sliced file of a plate that a person downloaded and sliced by hand. See `downloads.ts`. */
 import type { LibraryFile } from '../files/schema.ts';
 import { edit } from '../handler.ts';
 import { askForApproval } from '../jobs/approval.ts';
@@ -14,9 +14,9 @@ const isReplacedBy = (draft: Draft, { member, fileId }: PartPlate, later: Id) =>
   draft.get('files', fileId)?.printerModel === draft.get('files', later)?.printerModel;
 
 /**
- * Call after `file.add`. Each plate goes to the parts that its objects are named for. Anyone can type such a name, so a
- * submitter's file stays their own.
- * @param isPending whether its sender needs approval, as anyone who can write to a watched folder may
+ * Call after `file.add`. Adds each plate to the parts that its objects are named for. A submitter's file is
+ * skipped, since anyone can give an object such a name.
+ * @param isPending whether the file needs approval, as one from a watched folder may
  */
 export function recogniseUpload(
   draft: Draft,
@@ -28,7 +28,8 @@ export function recogniseUpload(
     if (membersOf(draft, ref).some(({ member }) => member.state !== 'withdrawn')) continue;
     const contents = contentsOf(draft, plate);
     for (const { part } of contents) {
-      // The person has sliced these again for the same printers, and the later file counts.
+      // If the person has sliced a part again for the same printer model, the later file replaces the
+      // earlier.
       for (const earlier of part.plates.filter((entry) => isReplacedBy(draft, entry, fileId)))
         withdrawPlate(draft, earlier);
       if (!isPending) continue;

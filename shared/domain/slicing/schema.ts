@@ -41,7 +41,10 @@ const DIFFERENCES = [
 
 export const MAX_REPORT_LINES = 20;
 
-/** Why a model gave no plate, or a template no model. `detail` is in the program's words, or empty. */
+/**
+ * Why a model could not be sliced, or a template could not be rendered. `detail` is the program's message, or
+ * empty.
+ */
 export const SliceProblem = z.strictObject({
   code: z.enum([
     'tooLarge',
@@ -88,7 +91,10 @@ export const slicerFields = {
 };
 export type Slicers = RecordOf<typeof slicerFields>;
 
-/** A workstation's work on a model with one profile. It is a claim until it has a problem, and is removed if it succeeds. */
+/**
+ * A workstation's attempt to slice a model with one profile. While `problem` is null, it is that
+ * workstation's claim on the task. It is removed once it succeeds.
+ */
 const Attempt = z.strictObject({
   profile: z
     .string()
@@ -102,13 +108,16 @@ const Attempt = z.strictObject({
 });
 export type Attempt = Readonly<z.output<typeof Attempt>>;
 
-/** Whether a problem says nothing about the next try: a person stopped the slicer, or the computer may have been busy. */
+/**
+ * Whether another try may well succeed, because a person stopped the slicer or the computer may have been
+ * busy.
+ */
 export const isCircumstantial = (problem: SliceProblem | null): boolean =>
   ['cancelled', 'timeout', 'outOfMemory'].includes(problem?.code ?? '');
 
 /**
- * Whether a task has failed, and is not tried again by itself. `unavailable` does not count: it is not the model's
- * fault, and may pass.
+ * Whether a task has failed and is not retried automatically. `unavailable` does not count, since it is not
+ * the model's fault and may be temporary.
  */
 export const hasFailed = (attempt: Attempt | undefined): boolean =>
   (attempt?.problem?.code ?? 'unavailable') !== 'unavailable';
@@ -159,7 +168,10 @@ export const SlicingState = z.discriminatedUnion('code', [
     code: z.literal('review'),
     doubt: z.enum(['inches', 'metres', ...MESH_LOSSES, 'unproven']).optional(),
   }),
-  /** `isTest` if even the test part failed. `profile` is present then, or if the problem has a report. */
+  /**
+   * `isTest` is present if even the test part failed. `profile` is present in that case, or if the problem
+   * has a report.
+   */
   z.object({
     code: z.literal('failed'),
     problem: SliceProblem,
@@ -167,7 +179,10 @@ export const SlicingState = z.discriminatedUnion('code', [
     isTest: z.literal(true).optional(),
   }),
   z.object({ code: z.literal('noProfile'), colours: Count.optional() }),
-  /** `version` is the one that is needed, if that is known to matter. `isStep` if it is needed to convert a STEP file. */
+  /**
+   * `version` is the slicer version that is needed, if that is known to matter. `isStep` is present if the
+   * slicer is needed to convert a STEP file.
+   */
   z.object({
     code: z.literal('noSlicer'),
     slicer: z.enum(SLICER_NAMES),

@@ -42,13 +42,16 @@ import { attemptFor, hasFailed, type MixRequest, type SlicingState, type TaskKey
 import { canMix, type Mixable, mixableOf } from './mixing.ts';
 import { bestReadiness, hasSlicer, type IsOnline, type SlicerReadiness } from './workstations.ts';
 
-/** PrusaSlicer takes minutes to arrange many more. */
+/** The most copies on one plate. PrusaSlicer takes minutes to arrange many more. */
 const MAX_PLATE_COPIES = 100;
 
 export type ModelPart = Part & Readonly<{ model: PartModel }>;
 export const hasModel = (part: Part | undefined): part is ModelPart => Boolean(part?.model);
 
-/** Parts that are wanted of a model. `material` is null if any will do. A request is only to see the result. */
+/**
+ * How many parts are wanted of a model. `material` is null if any will do. `isRequest` means that a person
+ * only wants to see the slice, as for a quote.
+ */
 export type Demand = Readonly<{
   part: ModelPart;
   material: string | null;
@@ -57,7 +60,7 @@ export type Demand = Readonly<{
   isRequest?: true;
 }>;
 
-/** A job that counts the copies of a plate keeps that plate. */
+/** Whether a job can use a newly sliced plate. A job for a number of copies of one plate cannot. */
 const takesAnyPlate = (job: Job) => job.parts !== null || plateOf(job).fileId === null;
 
 /**
@@ -112,10 +115,12 @@ export function usualMaterial(
   return mainMaterial(usual?.filaments ?? []);
 }
 
-/** A model needs a profile with a filament for each of its bodies. */
+/** How many bodies a model has. Its profile needs a filament for each. */
 const bodiesOf = (shop: Records, part: Part) => meshOf(shop, part)?.bodies?.length ?? 1;
 
-/** The profiles for a demand: those for the shop's printers, if any. */
+/**
+ * The profiles that suit a demand's material and bodies. If some of them fit the shop's printers, only those.
+ */
 function profilesFor(shop: Records, { part, material }: Wanted, all = profilesOf(shop)): LibraryFile[] {
   if (part.model.withdrawn) return [];
   const chosen = material ?? usualMaterial(shop, part, all);
@@ -142,7 +147,10 @@ const hasSliceToReview = (
   return part !== undefined && slicesToReview(library, part).some((plate) => isInMaterial(plate, material));
 };
 
-/** What some of an order's items wait for first, and which of them do. Null if none waits for a plate. */
+/**
+ * The first step that the items in `among` wait for (a file, slicing or approval), and the items that wait
+ * for it. Null if none waits for a plate.
+ */
 export function slicingStep(library: Library, order: Order, among: readonly OrderItem[]) {
   const waiting = among.filter((item) => partsToSlice(order, item) > 0);
   const unfilled = waiting.filter(({ part }) => awaitsFile(library.parts.get(part)));
@@ -152,13 +160,16 @@ export function slicingStep(library: Library, order: Order, among: readonly Orde
   return waiting.length > 0 ? ({ code: 'toReview', items: waiting } as const) : null;
 }
 
-/** A plate of up to `copies` within `area` with a profile, or without one the conversion of a STEP file. */
+/**
+ * One run of a slicer: a plate of up to `copies` within `area`. If `profile` is null, it converts a STEP file
+ * instead.
+ */
 export type Task = Readonly<{
   part: ModelPart;
   profile: LibraryFile | null;
   copies: number;
   area: BedArea | null;
-  /** For a mixed plate, what is on it, with `part` first. */
+  /** For a mixed plate, the jobs on it. The first is the one for `part`. */
   members?: readonly Mixable[];
 }>;
 
@@ -171,7 +182,10 @@ function overlap(a: BedArea, b: BedArea): BedArea {
   return minX < maxX && minY < maxY ? { minX, maxX, minY, maxY } : a;
 }
 
-/** Any printer that suits a profile may get its plates, so they keep to what all of them clear. Null for the whole bed. */
+/**
+ * The area that all self-clearing printers which suit a profile can clear, since any of them may get its
+ * plates. Null for the whole bed.
+ */
 export function areaFor({ printers }: Pick<Shop, 'printers'>, profile: LibraryFile): BedArea | null {
   const [first, ...others] = [...printers.values()]
     .filter((printer) => printer.selfClearing && !printer.retired && fitsFile(profile, printer))
@@ -180,7 +194,10 @@ export function areaFor({ printers }: Pick<Shop, 'printers'>, profile: LibraryFi
   return first ? others.reduce(overlap, first) : null;
 }
 
-/** False for an automatic slice that was made for another area, or never checked. It is replaced when next wanted. */
+/**
+ * Whether a plate was sliced for this area. An automatic slice that was made for another area, or never
+ * checked, is replaced when it is next wanted. A person's own slice always passes.
+ */
 export const keepsTo = ({ slice }: PartPlate, area: BedArea | null): boolean =>
   slice === undefined || (slice.area !== undefined && isSameValue(slice.area, area));
 
@@ -202,7 +219,7 @@ function copiesFor(
   profile: LibraryFile,
 ): number | null {
   const area = areaFor(shop, profile);
-  // A quote can go by any plate, since it prints nothing.
+  // A request prints nothing, so a plate for any area will do.
   const plates = platesLike(shop, part, profile).filter((plate) => isRequest ?? keepsTo(plate, area));
   const capacities = plates.flatMap((plate) => (plate.slice?.isFull ? plate.quantity : []));
   const copies = Math.min(quantity, MAX_PLATE_COPIES, ...capacities);
@@ -314,7 +331,7 @@ export function slicingState(
   const isPending = quantity && pendingProfiles(shop, { ...wanted, quantity }, isOnline).length > 0;
   if (!isPending && !awaitsSlicing(shop, { part: part.id, material })) return null;
   if (part.model.withdrawn) return { code: 'failed', problem: { code: 'oldModel', detail: '' } };
-  // A full export brings back a part without its files.
+  // A part that was imported from a full export may not have its files yet.
   if (!shop.files.has(part.model.fileId)) return { code: 'failed', problem: { code: 'noFile', detail: '' } };
   const profiles = profilesFor(shop, wanted);
   if (profiles.length === 0)
@@ -332,8 +349,8 @@ export function slicingState(
     )
   )
     return { code: 'slicing', percent: Math.max(...stepsWithoutProblem.map(({ percent = 0 }) => percent)) };
-  // A new profile that failed its test is listed with the profile that it was to replace. The older profile's problem
-  // is reported first.
+  // If a new profile failed its test, the profile that it was to replace is still in the list. That older
+  // profile's problem is reported first.
   const failed = steps.find(({ problem }) => problem);
   const next =
     stepsWithoutProblem.find(({ readiness }) => readiness.code !== 'failed') ??

@@ -16,7 +16,10 @@ export type SlicerReadiness =
   | Readonly<{ code: 'untested'; problem?: SliceProblem }>
   | Readonly<{ code: 'missing' }>;
 
-/** @param profile null for the conversion of a STEP file */
+/**
+ * Checks one workstation's slicers against a profile.
+ * @param profile null for the conversion of a STEP file
+ */
 export function slicerReadiness(slicers: Slicers | undefined, profile: LibraryFile | null): SlicerReadiness {
   const program = slicers?.programs.find(({ name }) => name === slicerOf(profile));
   if (program === undefined) return { code: 'missing' };

@@ -1,4 +1,7 @@
-/** Applies the shop's own answers to what a connector has read, before any of it enters the log. */
+/**
+ * Applies the shop's decisions about fields and payment methods to an order that was read from a store,
+ * before any of it enters the log.
+ */
 import { nameKey } from '../catalogue/option-names.ts';
 import { isActive } from '../orders/schema.ts';
 import type { Draft } from '../state/draft.ts';
@@ -24,8 +27,9 @@ function admittedLine(draft: Draft, line: StoreLine): StoreLine {
 }
 
 /**
- * The store's order as it may enter the log. An order whose payment is pending has no lines, unless its method is
- * printed unpaid. It keeps its `pendingMethod` only while nobody has answered that question.
+ * The store's order as it may enter the log. An order whose payment is pending has no lines, unless the shop
+ * prints orders with that payment method before they are paid. It keeps its `pendingMethod` only until a
+ * person has decided that.
  */
 export function admitted(draft: Draft, { pendingMethod, cartFields = [], ...given }: StoreOrder): StoreOrder {
   const ignored = new Set(draft.settings.ignoredOptions.map(nameKey));

@@ -32,12 +32,14 @@ function fingerprintOf({ sku, listing, values }: StoreLine): string | null {
   return checksumOf([listing, ...commonValues(values).map(comparable)]);
 }
 
-/** A store may show a choice by its name or by its slug. */
+/**
+ * Choices are compared in lower case, since a store may show one by its name (`Red`) or by its slug (`red`).
+ */
 const comparable = ({ option, value }: OrderedValue) => (mayBeText(option) ? value : lowerCase(value));
 
 /**
- * Whether the store now spells a buyer's text differently. The fingerprint misses that for an option such as "Dog",
- * which only the product knows to be a text, where `REX` is not `rex`.
+ * Whether the store now spells a buyer's text differently. The fingerprint ignores case for an option such as
+ * "Dog", since only the product knows that it is a text, for which `REX` differs from `rex`.
  */
 const isRespelt = (line: OrderLine, { values }: StoreLine) =>
   line.values.some(
@@ -46,7 +48,7 @@ const isRespelt = (line: OrderLine, { values }: StoreLine) =>
       !values.some((given) => given.value.includes(value) || (isWithheld(given) && given.option === option)),
   );
 
-/** The values that a line still waits for. It no longer does once a person has made its file. */
+/** The withheld values that a line still waits for. There are none once a person has made the line's file. */
 export function awaitedValues(
   draft: Draft,
   { items }: Pick<Order, 'items'>,
@@ -59,7 +61,10 @@ export function awaitedValues(
   return isWaiting ? withheld : [];
 }
 
-/** Whether the store now gives a value that was withheld, since the product has come to ask for it. */
+/**
+ * Whether the store's line now has a value that was withheld before. That happens once the product asks for
+ * it.
+ */
 const givesAwaited = ({ values }: StoreLine, awaited: readonly OrderedValue[]) =>
   awaited.some(({ option }) =>
     values.some((given) => nameKey(given.option) === nameKey(option) && !isWithheld(given)),
@@ -98,7 +103,8 @@ export function adoptLines(draft: Draft, order: Order, given: readonly StoreLine
   type Wanted = ReturnType<typeof toOrderLine>;
   const hasItem = (line: OrderLine, { sku }: Wanted) =>
     sameText(line.sku ?? '', sku) || draft.find('products', bySku(sku)).some(({ id }) => id === line.product);
-  // A person may have given a line another SKU since, or replaced a personalised one.
+  // The tests go from strict to loose, since a person may have given a line another SKU or replaced a
+  // personalised line.
   const matchers: ((line: OrderLine, wanted: Wanted, from: StoreLine) => boolean)[] = [
     (line, wanted) => hasItem(line, wanted) && hasValues(line, wanted.values),
     (line, { name, values }) => line.name === name && hasValues(line, values),
@@ -165,7 +171,7 @@ export function followLines(
   for (const key of new Set([...before, ...given].map((line) => line.key))) {
     const last = before.find((listed) => listed.key === key);
     const line = given.find((listed) => listed.key === key);
-    // There are several if a person has given each unit its own text.
+    // One line in the store is several lines here if a person has given each unit its own text.
     const ourLines = order.lines.filter(({ storeKey }) => storeKey === key);
     const [first] = ourLines;
     const wanted = line && toOrderLine(draft, line, given);

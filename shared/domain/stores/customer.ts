@@ -1,9 +1,9 @@
-/** Reads a customer's name, and leaves out how to reach them. */
+/** Reads a customer's name, and leaves out any address, e-mail address or phone number. */
 
-/** A guest may be known only by an e-mail address or a phone number. */
+/** Rejects an e-mail address or a phone number, which may be all that a store has for a guest. */
 const isName = (text: string) => text !== '' && !/\S@\S|^(?:\+[\d ()/-]+|[0(][\d ()/-]{9,})$/.test(text);
 
-/** A house number before a street. A class such as "5 B" has too few letters. */
+/** A house number before a street, as in "12 High Street". A school class such as "5 B" does not match. */
 const HOUSE = /^ ?(?!20[2-4]\d \p{L}+ ?$)\d{1,5}[a-z]? \p{L}{2}/iu;
 /**
  * A postcode: five digits, or four before a town or after a state. A year at the end, as in "Class of 2031", does not
@@ -13,7 +13,7 @@ const POSTCODE =
   /(?<![#\d-])\d{5}(?!\d)|(?:^|[,\d] ?|[A-Z]-)(?<!\d)(?!20[2-4]\d)\d{4} \p{L}|\b(?:NSW|VIC|QLD|TAS|ACT|NT|[SW]A) \d{4}\b|\b[A-Z]{1,2}\d[A-Z\d]? \d[A-Z]{2}\b/u;
 const STREET = /(?:str\.|straße|strasse|gasse|weg|platz|straat|laan) ?\d/i;
 
-/** A shop's own sheet may have the name and the address in one cell. */
+/** Removes an address that follows the name, since a shop's own spreadsheet may have both in one cell. */
 function withoutAddress(cell = ''): string {
   const fields = (cell.split(/[\r\n]/, 1)[0] ?? '').slice(0, 500).split(',');
   const isAddress = (field: string) => HOUSE.test(field) || POSTCODE.test(`,${field}`) || STREET.test(field);

@@ -96,7 +96,10 @@ export const removeStore = command({ permission: 'settings.manage' }, ById, (dra
   return accept(id);
 });
 
-/** A store that shows 60 days, and has not been read for 70, has hidden the orders of the first 10. */
+/**
+ * The period whose orders the store hid before they were read. If a store shows 60 days and has not been read
+ * for 70, that is the first 10 days.
+ */
 function missedBefore(store: Store, shownFrom: number): Store['missed'] {
   const from = lastReadAt(store);
   return from < shownFrom ? { from: store.missed?.from ?? from, to: shownFrom } : store.missed;
@@ -110,9 +113,9 @@ export const reportStore = command(
     cursor: Timestamp.optional(),
     problem: DeliveryProblem.nullable().optional(),
     preexistingOrderRefs: z.array(Id).optional(),
-    /** Those of the store's `orderRefsToImport` that have been dealt with. */
+    /** The entries of the store's `orderRefsToImport` that have been dealt with. */
     importedOrderRefs: z.array(Id).optional(),
-    /** Says that the store has just been read, and how far back it shows orders. */
+    /** How far back the store shows orders. It is given only if the store has just been read. */
     historyMs: z.int().positive().optional(),
   }),
   (

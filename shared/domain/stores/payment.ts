@@ -15,10 +15,16 @@ const CASH_ON_DELIVERY =
 export const isCashOnDelivery = (method: string): boolean =>
   CASH_ON_DELIVERY.test(method.replaceAll('_', ' '));
 
-/** Stands for the method of an order on account, which has none. Answers are stored under it, so it is translated only to be shown. */
+/**
+ * The name used as the payment method of an order on account, which has no method. The shop's answer is
+ * stored under this text, so it is translated only for display.
+ */
 export const ON_ACCOUNT = 'Payment due later';
 
-/** Whether an order is printed while its payment by this method is pending. Undefined until a person has said. */
+/**
+ * Whether an order is printed while its payment by this method is pending. Undefined until a person has
+ * decided.
+ */
 export function printsUnpaid(settings: Settings, method: string): boolean | undefined {
   const isIn = (methods: readonly string[]) => methods.some((listed) => sameText(listed, method));
   if (isIn(settings.methodsPaidFirst)) return false;
@@ -40,7 +46,10 @@ export const NOTHING_PAID: Payment = {
 export const scaled = (cents: number, part: number, whole: number): number =>
   whole > 0 ? Math.round((cents * part) / whole) : cents;
 
-/** Takes the tax out of some of a total. If 33.00 includes 3.00 of tax, a refund of 11.00 costs the shop 10.00. */
+/**
+ * Takes the tax out of a part of a total. If 33.00 includes 3.00 of tax, a refund of 11.00 costs the shop
+ * 10.00.
+ */
 export const withoutTax = (cents: number, totalCents: number, taxCents: number): number =>
   scaled(cents, Math.max(0, totalCents - taxCents), totalCents);
 
@@ -62,8 +71,8 @@ export const refundsIn = ({ lines, refundedChargesCents, refundedCents }: Paymen
   sumBy(lines, 'refundedCents') + refundedChargesCents + refundedCents;
 
 /**
- * Leaves out the units that are not the shop's to make, with their share of what concerns the whole order. If a download
- * and a vase cost 20.00 each and 10.00 is off the order, the vase brings in 15.00.
+ * Leaves out the units that the shop does not print, along with their share of the order's discount and
+ * refund. If a download and a vase cost 20.00 each and 10.00 is off the order, the vase brings in 15.00.
  * @param unitsOf how many of a line's units count
  */
 export function withOnlyUnits(payment: Payment, unitsOf: (line: PaidLine) => number): Payment {

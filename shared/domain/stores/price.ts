@@ -1,6 +1,7 @@
 /**
- * Makes an order earn what its buyer has paid. Until its first shipment, its prices follow the store's. From then on they
- * stay, and any difference is a refund on the day that it becomes known, so that no earlier day changes.
+ * Keeps an order's revenue equal to what its buyer paid in the store. Until its first shipment, its prices
+ * follow the store's. After that they are fixed, and any difference is recorded as a refund on the day that
+ * it becomes known, so that reports for earlier days do not change.
  */
 import { sumBy } from '../../lib/arrays.ts';
 import { clamp } from '../../lib/numbers.ts';
@@ -28,7 +29,7 @@ function saleOf(
   return cents - Math.min(refundedCents, Math.round((cents * removedUnits) / Math.max(1, quantity)));
 }
 
-/** Gives a line the discount at which the units that are not cancelled bring in `cents`. */
+/** Sets a line's discount so that its units which are not cancelled bring in `cents`. */
 function withSale(line: OrderLine, cents: number): OrderLine {
   if (soldUnits(line) === 0) return line;
   const whole = Math.round((cents * line.quantity) / soldUnits(line));
@@ -62,7 +63,10 @@ function withPrices(order: Order, payment: Payment): Order {
   };
 }
 
-/** The price of the units that a person has yet to cancel. It will leave the order with them. */
+/**
+ * The price of the units that the store has refunded and a person has yet to cancel. See
+ * `orders/undecided.ts`.
+ */
 const undecidedCents = (order: Order, key?: string) =>
   sumBy(undecidedOf(order), ({ key: undecidedKey, units, lines }) =>
     (key ?? undecidedKey) === undecidedKey
@@ -70,7 +74,10 @@ const undecidedCents = (order: Order, key?: string) =>
       : 0,
   );
 
-/** Puts a refund on the lines that earn more here than in the store. The rest is for the whole order. */
+/**
+ * Splits a refund among the lines that earn more here than in the store. Any remainder is a refund on the
+ * whole order.
+ */
 function placeRefund(order: Order, payment: Payment, cents: number): NewRefund[] {
   const undiscounted = { ...order, discountCents: 0 };
   const earned = new Map(payment.lines.map((paid) => [paid.key, paid.cents - paid.refundedCents]));
@@ -94,8 +101,9 @@ function placeRefund(order: Order, payment: Payment, cents: number): NewRefund[]
 }
 
 /**
- * The refunds to add to an order whose prices may differ from the store's. They never exceed what the store has paid
- * back, so tax in an old price is not taken for a refund. They never reverse an earlier refund.
+ * The refunds to add to an order whose prices may differ from the store's. They never exceed what the store
+ * has paid back, so tax that was included in an old price is not mistaken for a refund. They never reverse an
+ * earlier refund.
  */
 export function missingRefunds(order: Order, payment: Payment): NewRefund[] {
   const paid = paidOf(order) - undecidedCents(order);
@@ -107,7 +115,10 @@ export function missingRefunds(order: Order, payment: Payment): NewRefund[] {
   return placeRefund(order, payment, Math.max(0, refunded - refundedCentsOf(order)));
 }
 
-/** The refunds that bring an order to exactly what the store has kept. They are negative if that has risen. */
+/**
+ * The refunds that make an order earn exactly what the store says was paid and not refunded. They are
+ * negative if that amount has risen.
+ */
 function balancingRefunds(order: Order, payment: Payment): NewRefund[] {
   const kept = paidOf(order) - undecidedCents(order) - refundedCentsOf(order);
   return placeRefund(order, payment, kept - Math.max(0, earnedOf(payment)));
@@ -134,7 +145,8 @@ export function followPayment(draft: Draft, order: Order, given: Payment, modifi
   const isRepriced = shipments.length === 0 && Boolean(source?.lines.length);
   const priced = isRepriced ? withPrices(order, payment) : order;
   const hasStorePrices = isRepriced || source?.hasStorePrices === true;
-  // The units that a cancelled order will not ship are no sale, even if the store has yet to refund them.
+  // A cancelled order does not earn the units that it will not ship, even if the store has yet to refund
+  // them.
   const refunds = (hasStorePrices && state !== 'cancelled' ? balancingRefunds : missingRefunds)(
     priced,
     payment,

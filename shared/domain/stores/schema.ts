@@ -13,17 +13,17 @@ const Text = line(MAX_TEXT);
 
 /** One line of an order in a store or in a file. In a command, it has been through `withKeptValues`. */
 export const StoreLine = z.object({
-  /** Tells the line from the others of its order. */
+  /** Unique among the lines of its order. */
   key: Text,
   sku: Text.nullable(),
   /** Identifies the item among all stores, even after its title has changed. */
   listing: Text.nullable(),
-  /** Without the options. */
+  /** The item's name, without its options. */
   title: Text,
   values: ValuesInput,
-  /** The key of the bundle that it is a part of. */
+  /** The key of the bundle line that this line belongs to. */
   bundle: Text.optional(),
-  /** Without refunded units. */
+  /** The units ordered, less refunded ones. */
   quantity: Count.max(MAX_PARTS),
   /** How many of `quantity` have been shipped. */
   shipped: Count,
@@ -34,12 +34,12 @@ export type StoreLine = z.output<typeof StoreLine>;
 
 const PaidLine = z.object({
   key: Text,
-  /** With the refunded units. */
+  /** The units ordered, including refunded ones. */
   quantity: Count,
   refundedUnits: Count,
   /** For all of `quantity`, after the line's discounts. */
   cents: Price,
-  /** Paid back on this line, with the price of `refundedUnits`. */
+  /** What was refunded on this line, including the price of `refundedUnits`. */
   refundedCents: Price,
 });
 export type PaidLine = z.output<typeof PaidLine>;
@@ -53,9 +53,9 @@ const Payment = z.object({
   shippingCents: Price,
   /** What else the buyer was charged, such as a fee for gift wrapping. */
   setupCents: Price,
-  /** Paid back of `shippingCents` and `setupCents`. */
+  /** How much of `shippingCents` and `setupCents` was refunded. */
   refundedChargesCents: Price,
-  /** Paid back without saying for what. */
+  /** Refunds that name no line or charge. */
   refundedCents: Price,
 });
 export type Payment = z.output<typeof Payment>;
@@ -74,17 +74,26 @@ export type OrderLimit = (typeof ORDER_LIMITS)[number];
 export const MAX_METHOD = 255;
 export const PaymentMethod = requiredLine(MAX_METHOD);
 
-/** An order as its store has it now. Once it is `admitted`, it holds only the contact details that its products ask for. */
+/**
+ * An order as its store has it now. After `admitted`, it has no contact details except those that its
+ * products ask for.
+ */
 export const StoreOrder = z.object({
-  /** The store's own id for it. */
+  /** The store's own id for the order. */
   ref: Id,
   /** The number that the buyer sees, and that the store's export has. */
   number: Id,
-  /** `paid` is waiting to be made. `other` is a status that a plugin has added. A `hidden` order is no longer shown. */
+  /**
+   * A `paid` order waits to be made. `other` is a status that a plugin has added. A `hidden` order is one
+   * that the store no longer shows.
+   */
   status: z.enum(['paid', 'unpaid', 'cancelled', 'shipped', 'other', 'unreadable', 'hidden']),
-  /** Why it is `unreadable`, if that is known. */
+  /** The limit that makes the order `unreadable`, if that is known. */
   limit: z.enum(ORDER_LIMITS).optional(),
-  /** The method by which it has yet to be paid. A connector then gives the status that it would have once that is done. */
+  /**
+   * The payment method, if the payment is still pending. `status` is then the one that the order would have
+   * once it is paid.
+   */
   pendingMethod: PaymentMethod.optional(),
   /** Whether the buyer has written a note for the whole order. The note itself stays in the store. */
   hasNote: z.boolean().optional(),
@@ -95,9 +104,9 @@ export const StoreOrder = z.object({
   paidAt: Timestamp,
   placedAt: Timestamp.optional(),
   customer: line(80),
-  /** Empty unless it is `paid`. */
+  /** Empty unless the order is `paid`. */
   lines: z.array(StoreLine).max(MAX_ORDER_LINES),
-  /** Also for one that has been shipped or refunded. Absent if it could not be read. */
+  /** Present even for a shipped or refunded order. Absent if it could not be read. */
   payment: Payment.optional().catch(undefined),
 });
 export type StoreOrder = z.output<typeof StoreOrder>;
@@ -133,10 +142,10 @@ const LASTING_REASONS = [
 
 /**
  * Why a person should look at an order.
- * - `unreadable`, `otherStatus` and the limits: it could not be taken over.
+ * - `unreadable`, `otherStatus` and the limits: it could not be imported.
  * - `noItems`: it is paid, but has no line, as when custom work is entered as a fee.
  * - `paymentMethod`: it is unpaid, and nobody has said whether its method is printed before the payment.
- * - `hidden`: the store no longer shows it, so it cannot follow.
+ * - `hidden`: the store no longer shows it, so its changes can no longer be followed.
  * - `note`: the buyer has written a note.
  * - `printed`: a change in the store has left parts over that were printed or are printing.
  * - `shipped`: the store has shipped it, although parts are lacking.
@@ -193,10 +202,16 @@ export type Store = RecordOf<typeof storeFields>;
 /** A store's name: its address without `https://`. */
 export const hostOf = ({ url }: Pick<Store, 'url'>): string => url.replace('https://', '');
 
-/** Whether a notice is about a state and not an event. It stays once it is dismissed, or the next poll would raise it again. */
+/**
+ * Whether a notice is about a state and not an event. Such a notice is kept after it is dismissed, or the
+ * next poll would raise it again.
+ */
 export const isLasting = ({ reason }: Readonly<{ reason: NoticeReason }>): boolean =>
   LASTING_REASONS.some((lasting) => lasting === reason);
 
-/** A store's `readAt`, or the last time that is known to have been read. */
+/**
+ * When the store was last known to be read: its `readAt`, or else its cursor or the time when it was
+ * connected.
+ */
 export const lastReadAt = ({ readAt, connectedAt, cursor }: Store): number =>
   readAt ?? Math.max(connectedAt, cursor);

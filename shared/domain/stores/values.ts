@@ -14,7 +14,7 @@ import {
 
 const MESSAGE =
   /^(?:your |add an? )?(?:gift (?:card )?(?:message|note|text)|(?:order|delivery|shipping) (?:note|comment|instruction)|(?:note|message) (?:to|for) (?:the )?recipient|geschenk(?:nachricht|botschaft|text)|gru(?:ß|ss)(?:text|karte|botschaft)|bestell(?:notiz|hinweis))/;
-/** The name of a note, which may say what to make, or where to leave the parcel. */
+/** The name of a field for notes. A note may say what to make, but also where to leave the parcel. */
 const NOTE =
   /\b(?:notes?|comments?|instructions|requests?|seller|notiz|anmerkung(?:en)?|kommentar|hinweise?)\b/;
 const ADDRESS =
@@ -31,7 +31,10 @@ function isPrivate({ option, value }: OrderedValue): boolean {
   return /\S@[^\s@]+\.\S/.test(value) && (name.includes('mail') || !mayBeText(option));
 }
 
-/** Apps keep their own records under names that start with `_`, and some keep the buyer's text there too. */
+/**
+ * Whether a field is hidden from the buyer. Store apps keep their own data under names that start with `_`,
+ * and some keep the buyer's text there too.
+ */
 export const isHidden = (name: string): boolean => name.startsWith('_');
 
 const isMessage = ({ option }: OrderedValue) => MESSAGE.test(nameKey(option));
@@ -57,8 +60,9 @@ const tidy = ({ option, value }: OrderedValue): OrderedValue => ({
 export type AskedFor = (values: readonly OrderedValue[]) => ReadonlyMap<OrderedValue, OptionKind>;
 
 /**
- * The values that may enter the log. Of a contact detail, a note or a message only the field's name is kept, so that
- * its line waits. What the product asks for outranks those guesses: a pet's tag keeps its phone number.
+ * The values that may enter the log. For a contact detail, a note or a message, only the field's name is
+ * kept, so the line waits for a person. A value that the product asks for is always kept, such as the phone
+ * number on a pet's tag.
  */
 export function keptValues(given: readonly OrderedValue[], askedFor?: AskedFor): OrderedValue[] {
   const values = given.filter((field) => !isUnused(field)).map(tidy);
@@ -69,7 +73,10 @@ export function keptValues(given: readonly OrderedValue[], askedFor?: AskedFor):
     .map((field) => (isSensitive(field) && !kinds?.has(field) ? { ...field, value: WITHHELD } : field));
 }
 
-/** Leaves out all that `keptValues` keeps only for some products, so that editing a product changes no store's line. */
+/**
+ * The values without those that `keptValues` keeps only for some products. Editing a product then does not
+ * make a store's line look changed.
+ */
 export const commonValues = (values: readonly OrderedValue[]): OrderedValue[] =>
   values
     .filter((field) => !isHidden(field.option) && !isMessage(field) && !isDeclined(field))
@@ -132,7 +139,7 @@ export function splitName(name: string): Readonly<{ title: string; variant: stri
     : { title: name.slice(0, dash), variant: name.slice(dash + 3) };
 }
 
-/** Makes a store's text fit `line`. */
+/** Turns a store's text into a single line of at most `max` characters, which the `line` schema accepts. */
 export const toLineOfText = (text: string, max: number): string =>
   text
     .replace(/[\s\p{Cc}\u202a-\u202e\u2066-\u2069]+/gu, ' ')

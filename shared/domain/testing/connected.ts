@@ -161,7 +161,10 @@ export function reportsOf(shop: Shop, id: string) {
   };
 }
 
-/** A step sees the state, since a report with a random generation would almost never apply. */
+/**
+ * A step builds its command from the current state, since a report with a random generation would almost
+ * never apply.
+ */
 type Step = (shop: ShopFixture, printer: string) => AnyInput;
 
 const jobId = fc.constantFrom('A', 'B', 'C');

@@ -81,7 +81,10 @@ const KIT = [
   { fileId: BOX, quantity: 1 },
 ];
 
-/** Each has its weight, and is given two small numbers: `n` to choose with, and an `amount` from 1. */
+/**
+ * Each step has a weight, and is given two small numbers: `n` to choose a record, and an `amount` of at least
+ * 1.
+ */
 const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number) => CommandInput])[] = [
   [4, (shop, n, amount) => ({ type: 'order.create', customer: 'Ada', lines: [lineOf(shop, n, amount)] })],
   [

@@ -50,7 +50,7 @@ export function reattachJob(draft: Draft, next: Job, before: JobWithPrints): Com
   const job: Job = { ...next, status, running, print: lastPrintOf(draft, next.id)?.id ?? null };
   if (waitingCopies(job) < 0) return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });
   draft.put('jobs', job);
-  // An outside print holds neither its printer nor any filament.
+  // A print that was started outside PrintRaft reserves neither its printer nor any filament.
   for (const print of prints.filter(({ outside }) => outside === null)) {
     const previous = before.prints.find(({ id }) => id === print.id);
     const refusal = previous === undefined ? checkResumable(draft, print) : null;
@@ -75,7 +75,8 @@ function checkResumable(draft: Draft, print: Print): CommandResult | null {
     const other = draft.get('prints', printer.print);
     return refuse({ code: 'printerBusy', params: { printer: printer.id, job: other?.job ?? '' } });
   }
-  // The printer has run another print since, or may have done so if it is connected.
+  // The print cannot resume if the printer has run another since. A connected printer may have done so at any
+  // time.
   if (
     printer.connection !== null ||
     printer.state === NEEDS_CLEARING ||

@@ -18,7 +18,7 @@ import { isUnchanged } from '../activity/activity.ts';
 export const isCorrection = (action: string) =>
   ['print.correct', 'print.assign', 'print.accept'].includes(action);
 
-/** Returns null on success, otherwise a refusal. */
+/** Reverts the activity's change to its print. Returns null on success, otherwise a refusal. */
 export function undoCorrection(draft: Draft, { id, changes }: Activity, meta: Meta): CommandResult | null {
   const change = changes.find(({ table }) => table === 'prints');
   const print = change && draft.getLiveOrArchived('prints', change.id);
@@ -47,7 +47,10 @@ export function undoCorrection(draft: Draft, { id, changes }: Activity, meta: Me
   return null;
 }
 
-/** Restores the fields of a job that do not follow from its live prints, or cancels a replacement for an archived job. */
+/**
+ * Restores the fields of a job that are not derived from its live prints. A job that the activity created, to
+ * replace an archived job's parts, is cancelled.
+ */
 function restoreUncounted(draft: Draft, { id, before }: ActivityChange, meta: Meta): void {
   const job = draft.getLiveOrArchived('jobs', id);
   if (job === undefined) return;

@@ -1,12 +1,15 @@
-/** Undoes a weighing or the dating of a load, however much has happened since. The weights follow from the ledgers. */
+/**
+ * Undoes a weighing or the backdating of a spool's load, however much has happened since. The spools' weights
+ * are then recomputed from their ledgers.
+ */
 import { currentActivity, ledgerOf, putRow } from '../journal/rows.ts';
 import type { Row } from '../journal/schema.ts';
 import type { Activity } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
 
 /**
- * Reverses the journal rows of an activity, so a second call redoes them. Returns false if they have been changed
- * again, or are no longer kept.
+ * Reverses the ledger and journal rows of an activity. Reversing the undo's rows redoes them. Returns false
+ * if the rows have been changed again or are no longer kept.
  */
 export function undoRows(draft: Draft, { id, changes }: Activity): boolean {
   const isFromActivity = ({ activity }: Row) => activity === id;

@@ -57,14 +57,20 @@ const involvesMachine = ({ action, changes }: Activity) =>
   (action === 'printer.changeSpool' && changes.some(({ table }) => table !== 'spools')) ||
   changes.some(({ table, after }) => table === 'prints' && Boolean(after?.attempt));
 
-/** Whether an order's or product's activity only queued parts. It cannot be undone: the jobs are cancelled instead. */
+/**
+ * Whether an activity for an order or a product only queued parts. It cannot be undone, but a person can
+ * cancel the jobs.
+ */
 const onlyQueuedParts = (activity: Activity) =>
   orderTableOf(activity.action) !== undefined && subjectOf(activity, activity.action) === undefined;
 
 /**
- * False for membership and access events, which change no records; for adding, deleting or handing over a file, whose contents are
- * not in the log; for what a machine has done; for a Spoolman client's edits, which our commands cannot reverse; and
- * for an activity that was converted from an older backup, which would be reversed only in part.
+ * Whether an activity can be undone. These cannot:
+ * - membership and access events, which change no records
+ * - adding, deleting or handing over a file, since its contents are not in the log
+ * - anything that a printer has done
+ * - a Spoolman client's edits, which our commands cannot reverse
+ * - an activity converted from an older backup, which would be reversed only in part
  */
 export const isUndoable = (activity: Activity) =>
   activity.changes.length > 0 &&
@@ -74,7 +80,7 @@ export const isUndoable = (activity: Activity) =>
   !activity.action.startsWith('spoolman.') &&
   activity.action !== 'order.fill' &&
   activity.action !== 'file.mix' &&
-  // Undoing a price's correction would restore its field, but not the past.
+  // Undoing a price correction would restore the setting, but not the past costs that it changed.
   activity.action !== 'settings.correctPrice' &&
   activity.action !== 'file.delete' &&
   activity.action !== 'settings.deleteOrderFiles' &&
@@ -146,7 +152,7 @@ function undoRowActivity(draft: Draft, activity: Activity, action: string, meta:
       const refusal = undoCorrection(draft, { ...activity, changes: [change, ...jobs] }, meta);
       if (refusal !== null) return refusal;
     } else if (isUnchanged(change, draft.get('prints', change.id)))
-      // What a weighing concluded about a print is left alone once something else has replaced it.
+      // A print's usage that followed from the weighing is reverted only if nothing has changed it since.
       revert(draft, activity.id, change, meta);
   }
   return null;
@@ -168,8 +174,8 @@ function undoApproval(draft: Draft, { changes }: Activity): CommandResult | null
 }
 
 /**
- * Whether an activity rejected parts of an archived job, which changes no print. It cannot be redone once its
- * replacement job is cancelled.
+ * Whether an activity rejected parts of an archived job, which changes no print. Once such a rejection is
+ * undone, its replacement job is cancelled and it cannot be redone.
  */
 export const isArchivedRejection = (activity: Activity) =>
   !changesCompletion(activity) && activity.changes.every(({ table }) => table !== 'prints');
@@ -224,8 +230,8 @@ function withoutSharedFilament(draft: Draft, changes: readonly ActivityChange[])
 }
 
 /**
- * The order in which changes are reverted, lowest first. Spools refer to filaments and printers, so those are restored
- * first and retired last. A print must release a spool before that moves.
+ * The order in which changes are reverted, lowest first. Spools refer to filaments and printers, so those are
+ * restored first and retired last. A print must release a spool before the spool is moved.
  */
 function phaseOf(change: ActivityChange): number {
   if (change.table === 'prints') return -1;
@@ -311,7 +317,7 @@ function revertFields(
         const { printer = null, slot = null, location = '' } = { ...spool, ...before };
         const occupant = draft.get('printers', printer)?.loaded[(slot ?? 0) - 1];
         const { changes = [] } = draft.getArchived('activity', activity) ?? {};
-        // Two spools have changed places.
+        // If the slot's spool was moved by the same activity, the two had swapped places and may swap back.
         const replace = changes.some((other) => other.table === 'spools' && other.id === occupant);
         return placeSpool(draft, { id, printer, slot, location, replace }, false);
       }
