@@ -1,4 +1,4 @@
-/** Gives a line the file that a person has made for it. */
+/** Gives an order line the file that a person has made for it, such as a name tag with the buyer's text. */
 import type { z } from 'zod';
 import { actorCan } from '../access/actor.ts';
 import { isUsedByOthers } from '../access/ownership.ts';
@@ -75,7 +75,7 @@ function withNewItem(draft: Draft, order: Order, line: OrderLine, old: OwnItem |
     { ...(old?.item ?? plainItem), ...NO_PROGRESS },
     old?.part.personal ?? { of: null, position: 0 },
   );
-  // No line has the id 0.
+  // No line has the id 0, so the old item no longer wants anything.
   const items = order.items.map((existing) => (existing === old?.item ? { ...existing, line: 0 } : existing));
   const lines = order.lines.map((existing) =>
     existing === line && !old ? { ...withLikelyTexts(existing), byHand: true as const } : existing,
@@ -91,7 +91,10 @@ function findUpload(draft: Draft, { fileId, plateIndex }: Fill): Upload | Comman
   return 'code' in found ? refuse(found) : found;
 }
 
-/** @param isPending whether the line's job needs approval, whoever sent the command */
+/**
+ * Gives a line its file and queues its parts. With `fileId` null, the line waits for a new file.
+ * @param isPending whether the line's job needs approval, whoever sent the command
+ */
 export function fillLine(draft: Draft, body: Fill, meta: Meta, isPending = false): CommandResult {
   const stored = activeOrder(draft, body.id);
   if (isResult(stored)) return stored;
@@ -123,9 +126,10 @@ export function fillLine(draft: Draft, body: Fill, meta: Meta, isPending = false
   // A watched folder carries on after a refusal without discarding the draft, so nothing may change before this point.
   if (upload) removeFromLibrary(draft, upload, `${stored.id}-${line.id}`);
   if (isSameFile) return accept(stored.id);
-  // A first plate is taken to be a slice of the line's model, so the item keeps its part.
+  // The first plate that a line gets is assumed to be a slice of its model, so the item keeps its part.
   const { plates = [] } = old?.part ?? {};
-  // The same goes for a part whose only plates were mixed and have been withdrawn. What those made still counts.
+  // The item also keeps a part whose only plates were mixed and have been withdrawn. The parts that they made
+  // still count.
   const isUnsliced =
     plates.length > 0 ? plates.every(({ member }) => member?.state === 'withdrawn') : jobs.length === 0;
   const isSlice = old && upload?.entry && isUnsliced;

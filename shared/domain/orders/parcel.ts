@@ -34,14 +34,16 @@ const dueReplacements = (order: Order, item: OrderItem): number =>
     ? item.replacements - (countOf(item.shipped) - item.perUnit * shippedUnits(order, { id: item.line }))
     : 0;
 
-/** How many replacements can be shipped now. They have first call on the parts that are set aside. */
+/**
+ * How many replacements can be shipped now. They get the parts that are set aside before the line's units do.
+ */
 const readyReplacements = (order: Order, item: OrderItem) =>
   Math.min(dueReplacements(order, item), countOf(item.allocated));
 
 /** How many of a line's units have all their parts. With 5 shades and 3 feet set aside, that is 3 lamps. */
 export function readyUnits(order: Order, line: OrderLine): number {
   if (hasUnknownSku(line) || isLineUndecided(order, line)) return 0;
-  // The parts of a bundle are on other lines.
+  // A bundle's parts are on other lines, so it is ready only once the whole order is.
   if (line.contains && order.state !== 'ready') return 0;
   const unitsOf = (item: OrderItem) =>
     Math.floor((countOf(item.allocated) - readyReplacements(order, item)) / item.perUnit);
@@ -68,7 +70,7 @@ export function partsIn(order: Order, { lines, replacements }: Parcel): number[]
   );
 }
 
-/** What a shipment held. The parts beyond those of its units were replacements. */
+/** The parcel that a shipment held. Any parts beyond those of its units were replacements. */
 export function parcelOf(order: Order, shipment: Shipment): Parcel {
   const lines = shipment.lines.map(({ line, units }) => ({ line, units }));
   const sold = partsIn(order, { lines, replacements: [] });

@@ -99,7 +99,7 @@ export function unlessBelowRefunded(draft: Draft, before: Order, result: Command
 
 /**
  * Refuses imported refunds that exceed the price of everything that was ordered. Cancelled units count too,
- * since the refunds may be older than the cancellation.
+ * so the refunds may exceed the price that a cancellation has left.
  */
 export function checkImportedRefunds(order: Order): Refusal | null {
   const lines = order.lines.map((line) => ({ ...line, cancelled: 0 }));

@@ -148,7 +148,7 @@ function withoutSurplus(draft: Draft, item: OrderItem, surplus: number): OrderIt
 }
 
 /**
- * The fields of a print that `allocate` depends on. A progress reading changes none of them, so it causes no
+ * The fields of a print that `allocate` depends on. `print.meter` changes none of them, so it causes no
  * new allocation.
  */
 const allocationInputsOf = (print: Print | undefined) =>

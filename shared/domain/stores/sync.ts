@@ -48,9 +48,9 @@ export function findOrder(
   { ref, number, customer, paidAt, placedAt = 0 }: StoreOrder,
 ) {
   const plainId = shopsExternalId(draft, `${store.kind}:${number}`);
-  // Every Shopify store starts at #1001, so the number is not enough. An order from a file cannot be this one if it was
-  // imported over a day before this was placed. An order from a removed store may be, if that was this store at its
-  // former address.
+  // Every Shopify store starts at #1001, so the number alone does not identify an order. An order from a file
+  // is not this one if it was imported more than a day before this one was placed. An order from a removed
+  // store may be this one, since that may have been the same store at a former address.
   const isSame = ({ source, storeRef, createdAt }: Order) =>
     source === null
       ? storeRef === ref || (storeRef === null && placedAt <= createdAt + DAY_MS)
@@ -74,7 +74,10 @@ const dueAfter = ({ settings }: Store, start: number) => start + settings.leadDa
 const hasSurplus = (draft: Draft, order: Order) =>
   order.items.some((item) => neededParts(order, item) < sumBy(liveJobs(draft, item.jobs), 'runningParts'));
 
-/** Whether the store last said that it is not waiting for the order, for example because all of it was refunded. */
+/**
+ * Whether the order's last known status in the store is not `paid`, for example because all of it was
+ * refunded.
+ */
 const isWithdrawn = ({ source }: Order) => source !== null && source.status !== 'paid';
 
 function cancel(draft: Draft, order: Order, at: number): NoticeReason | null {
@@ -97,7 +100,10 @@ function followShipped(draft: Draft, id: Id): NoticeReason | null {
   return isAllReady ? null : 'shipped';
 }
 
-/** A shipped order comes without its lines, so only its payment shows units that were refunded before they were made. */
+/**
+ * Cancels units that the store refunded before they were made. A shipped order comes without its lines, so
+ * the units are read from its payment.
+ */
 function followRefundedUnits(draft: Draft, { id, source }: Order, { payment }: StoreOrder): void {
   if (source === null || payment === undefined) return;
   const kept = new Map(
@@ -172,7 +178,7 @@ function followPaid(draft: Draft, store: Store, stored: Order, given: StoreOrder
   const isReinstated = order.state === 'cancelled' && wasWithdrawn && lines.length > 0;
   const facts = { customer: given.customer, lines: seen };
   if (lines.length === 0) {
-    // The cancelled order keeps its lines, so the store's lines that they are compared with are kept too.
+    // The cancelled order keeps its lines, so `source.lines`, which they are compared with, is kept too.
     updateSource(draft, store, stored, given, { status: 'cancelled' });
     return wasWithdrawn ? null : cancel(draft, stored, meta.at);
   }
@@ -239,7 +245,7 @@ function followOrder(draft: Draft, store: Store, given: StoreOrder, meta: Meta):
     if (isActive(order)) followRefundedUnits(draft, draft.get('orders', order.id) ?? order, given);
     return status === source?.status ? null : 'shipped';
   }
-  // A person may import an unpaid order on purpose.
+  // An order that a person imported from a file may be unpaid on purpose, so it is not cancelled.
   return source === null && status === 'unpaid' ? null : cancel(draft, order, meta.at);
 }
 
@@ -272,7 +278,7 @@ export const syncOrder = command(
     const ourOrder = findOrder(draft, store, order).order;
     if (ourOrder && order.payment && order.modifiedAt >= (ourOrder.source?.modifiedAt ?? 0))
       followPayment(draft, ourOrder, order.payment, order.modifiedAt);
-    // A shipment fixes the prices, so it comes after the payment.
+    // The payment is followed first, because shipping the order freezes its prices.
     updateNotices(
       draft,
       store,

@@ -43,7 +43,7 @@ export const isPrintAction = (action: string) => PRINT_ACTIONS.has(action);
 export const changesCompletion = ({ changes }: Activity) =>
   changes.some(({ table, before }) => table === 'jobs' && before !== null && 'completedAt' in before);
 
-/** Returns null on success, otherwise a refusal. */
+/** Reverts a print activity. Returns null on success, otherwise a refusal. */
 export function undoPrintActivity(draft: Draft, activity: Activity, meta: Meta): CommandResult | null {
   const { id, changes } = activity;
   const read: RecordReader = (table, recordId) =>
@@ -98,7 +98,10 @@ export function isUnchangedSince(change: ActivityChange, read: RecordReader): bo
   );
 }
 
-/** Whether a spool change has followed the print's start, or its end has followed a change of its spool or job. */
+/**
+ * Whether a later event builds on the change: a spool was changed after the print's start, or the print ended
+ * after a change of its spool or job.
+ */
 function isSuperseded({ before }: ActivityChange, { materials, outcome }: Print): boolean {
   if (before === null) return materials.some(({ earlier }) => earlier.length > 0);
   return ('materials' in before || 'job' in before) && !('outcome' in before) && outcome !== 'running';
@@ -145,7 +148,8 @@ function restoreJob(
 }
 
 /**
- * Whether parts that were rejected later depend on the change: it finished their print, or made the job count parts.
+ * Whether undoing the change would lose parts that were rejected later. That is so if the change finished
+ * their print, or switched the job from counting copies to counting parts.
  * @param prints the job's prints with the change reverted
  */
 function losesRejects(job: Job, change: ActivityChange | undefined, prints: readonly Print[]): boolean {
