@@ -218,8 +218,8 @@ export const PRINTER_MUTANTS: readonly (Omit<Mutant, 'level'> & Partial<Mutant>)
     caughtBy: /^print without a run/,
     ...SHORT_RUN,
     file: '../shared/domain/prints/outside.ts',
-    find: 'align(runs, told, at);',
-    replace: 'align(told.historyKey ? [] : runs, told, at);',
+    find: 'align(runs, reported, at);',
+    replace: 'align(reported.historyKey ? [] : runs, reported, at);',
   },
   {
     name: 'report-and-reading-added',
