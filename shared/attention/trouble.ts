@@ -53,8 +53,8 @@ export const STOP_MEMORY_MS = 10 * MINUTE_MS;
 const mayBeStopped = (printer: Printer) => printer.selfClearing && printer.autoDispatch && !hasPrint(printer);
 
 /**
- * A cheap check of whether it is worth planning to look for stops. It is false if the whole shop is halted,
- * which has an alarm of its own.
+ * Whether there could be any stop. Finding stops needs a plan, which is expensive, so this is checked first.
+ * It is false if the whole shop is halted, which has an alarm of its own.
  */
 export const mayHaveStops = ({ shop, health }: AttentionInput): boolean =>
   health?.mode !== 'readOnly' &&

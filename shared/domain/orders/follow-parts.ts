@@ -42,7 +42,7 @@ import type { Product } from '../catalogue/schema.ts';
 function followPlate<T extends PartChoice>(draft: Draft, before: Library, choice: T): T {
   const next = withCurrentPart(draft, choice, before);
   const plate = defaultPlate(before, choice);
-  // A personalised part is never merged or split, though another buyer's may have the same plate.
+  // A personalised part is never merged or split, even if another buyer's part has the same plate.
   if (draft.get('parts', choice.part)?.personal) return next;
   if (plate === undefined || plate.member || partOfModel(draft, choice.fileId, next.part)) return next;
   const isMerged = choice.fileId === null && next.part !== choice.part;
@@ -94,7 +94,10 @@ function followProductPart(
   return isColourOpen || keepsColour ? next : withColours(next, colours);
 }
 
-/** Like `followPlate`, for an order's line or item. It also takes the part's new name, unless it was given another. */
+/**
+ * Like `followPlate`, for an order's line or item. The record also takes the part's new name, unless a person
+ * gave the record a name of its own.
+ */
 function followLineOrItem<T extends OrderItem | OrderLine>(draft: Draft, before: Library, record: T): T {
   if (record.part === null) return record;
   const next = followPlate(draft, before, { ...record, part: record.part });

@@ -24,9 +24,9 @@ const TEMPLATES = [
   `(.+)-(?:K\\d|Ender|CR-|Sermoon)[^_]*_${DECIMAL}_[^_]+_${TIME}`,
   // PrusaSlicer: clip_0.4n_0.2mm_PLA_MK4S_48m
   `(.+?)_${DECIMAL}n(?:ozzle)?_(?:${DECIMAL}mm|${MATERIAL}|${TIME}).*`,
-  // Its profiles for Creality: clip_48m_0.20mm_205C_PLA_ENDER3
+  // PrusaSlicer's profiles for Creality: clip_48m_0.20mm_205C_PLA_ENDER3
   `(.+)_${TIME}_${DECIMAL}mm_\\d+C_.+`,
-  // Its earlier profiles, and SuperSlicer: clip_0.2mm_PLA_MK3S_48m
+  // PrusaSlicer's earlier profiles, and SuperSlicer: clip_0.2mm_PLA_MK3S_48m
   `(.+)_0[.,]\\d+mm_(?:[A-Z][^_]*_[^_]+_${TIME}|${MATERIAL}_(?!${TIME}$).+)`,
   // Without a printer in the name, only a size below 0.4mm counts as a layer height: clip_0.2mm_PLA_48m
   `(.+)_0[.,][0-3]\\d*mm_(?:${MATERIAL}(?:_${TIME})?|${TIME})`,

@@ -10,7 +10,7 @@ import type { ShopFacts } from './facts.ts';
 import type { Requirements, ToolNeed } from './requirements.ts';
 
 export type SpoolPortion = Readonly<{ spool: Spool; mg: number }>;
-/** A material's spools in order of use. */
+/** The spools for one material. `parts` has the weight to take from each, in order of use. */
 export type Supply = Readonly<{ parts: readonly SpoolPortion[]; blockers: readonly Blocker[] }>;
 
 /** The most spools that are planned to follow one that runs out. */

@@ -1,6 +1,6 @@
 /**
- * Records which heaters PrintRaft has turned on or accepted, so that any workstation can check them or turn
- * them off. See docs/development/printing.md.
+ * Records which heaters PrintRaft has turned on, or that a person has accepted as being on, so that any
+ * workstation can check them or turn them off. See docs/development/printing.md.
  */
 import { z } from 'zod';
 import { accept, command, edit } from '../handler.ts';
@@ -39,9 +39,9 @@ export const endPreheat = command(
 );
 
 /**
- * Records the owner's reading of the heaters. `after` lists the events in `consent.due` that this reading
- * answers. The heaters that a print has `leftOn` are later turned off like a preheat, unless another print
- * starts first.
+ * Records the heater targets as read by the workstation that owns the printer. `after` lists the events in
+ * `consent.due` that happened before this reading. The heaters that a print has `leftOn` are later turned off
+ * like a preheat, unless another print starts first.
  */
 export const recordConsent = command(
   { permission: null },
