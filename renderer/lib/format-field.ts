@@ -61,6 +61,7 @@ const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
     'resolution',
     'stoppedAtEnd',
     'spoolChanges',
+    'slotFilaments',
     'timeZone',
     'reports',
     'attempt',

@@ -430,6 +430,7 @@ const after13 = ({ name }: Fixture): Differences => ({
     ),
     unchecked('changes.after.pauseOnAlarm'),
     unchecked('changes.after.approvedVersions'),
+    unchecked('changes.after.slotFilaments'),
     ...['missing', 'variants', 'listings', 'handedOverAt', 'members', 'templateZip', 'templateColours'].map(
       (field) => unchecked(`changes.after.${field}`),
     ),

@@ -259,6 +259,14 @@ describe('a running print', () => {
     expect(shop.finish().usedGrams('W', 'R')).toEqual([0, 100]);
     expect([shop.spool('W').reservedMg, shop.spool('R').reservedMg]).toEqual([0, 0]);
   });
+
+  it('forgets the filament that a person chose when the change of spool is undone', () => {
+    const shop = new Shop(RED).start();
+    const atStart = shop.print('P-0001').slotFilaments;
+    shop.do({ type: 'job.changeSpool', id: 'J', spool: 'W' });
+    expect(shop.print('P-0001').slotFilaments).not.toEqual(atStart);
+    expect(shop.undo().print('P-0001').slotFilaments).toEqual(atStart);
+  });
 });
 
 describe('a tag', () => {

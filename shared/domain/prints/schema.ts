@@ -210,7 +210,6 @@ export const printFields = {
   }),
   slotFilaments: managed(z.array(SlotFilament).default([]), {
     description: "What the printer's slots held when it began, and then what people chose instead.",
-    derived: true,
   }),
   /** The total deducted from all the print's spools so far. */
   usedMg: managed(Count.default(0)),

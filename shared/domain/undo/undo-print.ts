@@ -73,13 +73,18 @@ const PROGRESS_FIELDS: ReadonlySet<string> = new Set([...COUNTS, 'rejectedParts'
 const LOCATION = ['printer', 'slot', 'location'] as const;
 const LOCATION_FIELDS: ReadonlySet<string> = new Set(LOCATION);
 
-/** Fields of a new print that a weighing, a scan or a Spoolman client may have changed since. */
-const WEIGHING_FIELDS: ReadonlySet<string> = new Set(['usedMg', 'materials', 'estimateSeconds']);
+/** Fields of a new print that a weighing, a scan, a linked spool or a Spoolman client may have changed since. */
+const FILAMENT_FIELDS: ReadonlySet<string> = new Set([
+  'usedMg',
+  'materials',
+  'slotFilaments',
+  'estimateSeconds',
+]);
 
 function ignoredFields({ table, before }: ActivityChange): ReadonlySet<string> | null {
   if (table === 'jobs') return PROGRESS_FIELDS;
   if (table === 'spools') return LOCATION_FIELDS;
-  return table === 'prints' && before === null ? WEIGHING_FIELDS : null;
+  return table === 'prints' && before === null ? FILAMENT_FIELDS : null;
 }
 
 /**
