@@ -677,6 +677,7 @@ describe('undo', () => {
     // Nor do they have a tray to add a spool from. See printers/slot-links.test.ts.
     // Nor an outside print to assign. See prints/correction.test.ts.
     // Nor a load that follows a print. See journal/journal.test.ts.
+    // Nor a finished job to hand over. See jobs/hand-over.test.ts.
     // Orders need files. See orders/orders.property.sim.test.ts.
     // A store's commands log no activity to undo. See stores/sync.test.ts.
     const all = Object.keys(Commands).filter(
@@ -684,11 +685,15 @@ describe('undo', () => {
         !/^(?:file|folder|order|product|part|store)\./.test(type) &&
         type !== 'printer.addSpool' &&
         type !== 'print.assign' &&
+        type !== 'job.handOver' &&
         type !== 'spool.backdate' &&
         type !== 'print.accept',
     );
     const permanent = [
       'settings.edit',
+      'settings.correctPrice',
+      'settings.deleteOrderFiles',
+      'settings.importSpoolman',
       'dispatch.pause',
       'printer.disconnect',
       'printer.dismiss',
