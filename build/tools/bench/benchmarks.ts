@@ -11,6 +11,7 @@ import { metadata } from './metadata.ts';
 import { printers } from './printers.ts';
 import { executeAll } from './printraft.ts';
 import { fetchAsOwner } from '#electron/test/support/owner.ts';
+import { names } from './names.ts';
 import { quote } from './quote.ts';
 import { replication } from './replication.ts';
 import { fullPlates } from './full-plates.ts';
@@ -57,6 +58,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: 'plates', supportsEtcd: false, inProcess: true, round: plates },
   { name: 'estimate', supportsEtcd: false, inProcess: true, round: estimate },
   { name: 'quote', supportsEtcd: false, round: quote },
+  { name: 'names', supportsEtcd: false, round: names },
   { name: 'dispatch', supportsEtcd: false, round: dispatch },
   { name: 'replication', supportsEtcd: false, round: replication },
   { name: 'failover', supportsEtcd: true, round: failover },

@@ -1,8 +1,19 @@
 /** What is timed, in running order. Those that change the shop come after those that read it, and the newest come last. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Api } from './api.ts';
-import { plate } from './plates.ts';
-import { COLOURS, lineOf, partsOf, range, type Shape, submit } from './shops.ts';
+import {
+  addSellersRecords,
+  importListings,
+  importStoreOrders,
+  kitLine,
+  orderOf,
+  quoteAndAccept,
+  refundOldOrder,
+  replaceOldPart,
+  revise,
+  shipOnePart,
+} from './selling.ts';
+import { range, type Shape, submit } from './shops.ts';
 import type { Window } from './window.ts';
 import type { Workstation } from './workstation.ts';
 
@@ -44,10 +55,6 @@ const needing = (needs: Step, ...features: Feature[]) => features.map((feature) 
 const weigh: Step = ({ api, next }) => api.post('/spools/S0/weigh', { remainingMg: 2e6 - next() * 1_000 });
 const afterWeighing = (name: string, path: string) =>
   rest(`${name}, after a weighing`, (context) => weigh(context).then(() => context.api.get(path)));
-const orderOf = ({ shape, next }: Context, lines = 1) => ({
-  customer: 'Walk-in',
-  lines: range(lines, next()).map((n) => lineOf(shape, n)),
-});
 const backUp: Step = ({ api }) => api.post('/backups/run');
 
 async function printByHand({ api }: Context): Promise<void> {
@@ -65,70 +72,6 @@ async function asSubmitter(api: Api, label: string): Promise<void> {
   const submitter = await api.addSubmitter(label);
   await submit(submitter, label);
   await submitter.get('/jobs');
-}
-
-/** A tenth as many as there are open orders. */
-const some = ({ openOrders }: Shape) => range(Math.ceil(openOrders / 10));
-
-/** Adds products with options and a bought part, quotes for them, and orders that are ready to pack. */
-const addNewerRecords: Step = async ({ api, shape }) => {
-  const colours = { name: 'Colour', kind: 'colour', values: COLOURS.map((value) => ({ value })) };
-  const sizes = {
-    name: 'Size',
-    kind: 'parts',
-    values: ['S', 'M', 'L'].map((value, n) => ({ value, parts: [n] })),
-  };
-  await api.batch(
-    some(shape).flatMap((n) => [
-      {
-        type: 'part.create',
-        id: `screw${n}`,
-        name: `Screw ${n}`,
-        bought: { priceCents: 350, packSize: 100 },
-      },
-      {
-        type: 'product.create',
-        sku: `KIT-${n}`,
-        name: `Kit ${n}`,
-        priceCents: 2_500,
-        parts: partsOf(n % shape.products),
-        boughtParts: [{ part: `screw${n}`, quantity: 2 }],
-        options: [colours, sizes],
-      },
-      { type: 'order.create', id: `Q${n}`, customer: `Enquirer ${n}`, quote: true, lines: [kitLine(n)] },
-    ]),
-  );
-  const { id: fileId } = await api.post('/files?name=stocked.gcode', plate('stocked'));
-  await api.batch([
-    { type: 'part.create', id: 'stocked', name: 'Stocked', plates: [{ fileId, quantity: 1 }] },
-    { type: 'part.count', id: 'stocked', stock: shape.openOrders, material: 'PLA', colour: 'Black' },
-    ...some(shape).map((n) => ({
-      type: 'order.create',
-      id: `R${n}`,
-      customer: `Collector ${n}`,
-      lines: [{ part: 'stocked', quantity: 1 }],
-    })),
-  ]);
-};
-
-const kitLine = (n: number) => ({
-  sku: `KIT-${n}`,
-  quantity: 2,
-  values: [
-    { option: 'Colour', value: 'Red' },
-    { option: 'Size', value: 'M' },
-  ],
-});
-
-async function revise({ api, next }: Context): Promise<void> {
-  const n = next();
-  const { id } = await api.post(`/files?name=revision${n}.gcode`, plate(`revision ${n}`));
-  await api.post('/parts/part0/revise', { plates: [{ fileId: id }], oldPartsGood: true });
-}
-
-async function quoteAndAccept(context: Context): Promise<void> {
-  const { id } = await context.api.post('/orders', { ...orderOf(context), quote: true });
-  await context.api.post(`/orders/${id}/accept`);
 }
 
 let oldOrders = '';
@@ -215,7 +158,7 @@ export const FEATURES: readonly Feature[] = [
   }),
 
   ...needing(
-    addNewerRecords,
+    addSellersRecords,
     rest('order with options', ({ api }) =>
       api.post('/orders', { customer: 'Walk-in', lines: [kitLine(0)] }),
     ),
@@ -224,10 +167,19 @@ export const FEATURES: readonly Feature[] = [
     read('pick list for packing', '/pick-list'),
     read('to buy', '/to-buy'),
     read('profit', '/reports/profit?by=product'),
+    read('profit by customer', '/reports/profit?by=customer'),
+    read('stock of parts', '/part-stock'),
+    rest('shipment of one part', shipOnePart),
+    rest('return from an old order', replaceOldPart),
+    rest('refund of an old order', refundOldOrder),
+    { ...cli('orders', 'ship', 'R1'), once: true },
     screen('quote', 'orders/Q0'),
-    screen('to buy', 'stock'),
+    screen('order that has shipped in part', 'orders/R0'),
+    screen('Stock', 'stock'),
     { name: 'Screen packing', from: 'orders', show: (window) => window.press(/^Pack/) },
   ),
+  { ...rest("import of a store's listings", importListings), once: true },
+  { ...rest("import of a store's 200 orders", importStoreOrders), once: true },
   // A shop with a submitter requires approval, which changes the other features.
   rest('submitter', ({ api, next }) => asSubmitter(api, `submitter${next()}`)),
 ];

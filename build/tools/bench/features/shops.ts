@@ -13,6 +13,14 @@ export const SHAPES = {
   usual: USUAL,
   ten: { printers: 200, spools: 1_500, products: 1_000, openOrders: 1_000, prints: 20_000, submitters: 0 },
   'few-products': { ...USUAL, products: 5, openOrders: 1_000 },
+  'peak-season': {
+    printers: 36,
+    spools: 500,
+    products: 350,
+    openOrders: 1_500,
+    prints: 7_500,
+    submitters: 0,
+  },
   school: { ...USUAL, products: 10, openOrders: 10, submitters: 500 },
 } as const satisfies Record<string, Shape>;
 export type ShopName = keyof typeof SHAPES;
