@@ -51,11 +51,11 @@ export const MACHINES: readonly Machine[] = [
     colour: '#f2f2f2',
     outside: [
       { file: 'calibration/flow_test.gcode', progress: 1 },
-      { file: 'fan_duct_v3.gcode', progress: 1 },
+      { file: 'fan_duct_v3.gcode', progress: 0.4 },
     ],
   },
   { id: 'X1C-2', kind: 'bambu', model: 'X1 Carbon' },
-  { id: 'XL-1', kind: 'prusalink', model: 'XL', outside: [{ file: 'shelf_hook.gcode', progress: 0.4 }] },
+  { id: 'XL-1', kind: 'prusalink', model: 'XL', outside: [{ file: 'shelf_hook.gcode', progress: 1 }] },
   { id: 'Centauri-1', kind: 'elegoo-sdcp', model: 'Centauri Carbon', colour: '#3f5b7b' },
   { id: 'K1C-1', kind: 'creality', model: 'K1C', colour: '#fdfdfd' },
   { id: 'AD5M-1', kind: 'flashforge', model: 'Adventurer 5M Pro', colour: '#3f5b7b' },

@@ -10,11 +10,15 @@ export type Event = Readonly<{
   command: CommandInput;
 }>;
 
+type Timed = Readonly<{ hour: number; command: CommandInput }>;
+
 /** The history ends at 14:36 on the third day. Other times are hours since the first midnight. */
 export const CAPTURE_MINUTE = 14 * 60 + 36;
 const CAPTURE_HOUR = 48 + CAPTURE_MINUTE / 60;
 const OPENS = 7.1;
 const CLOSES = 20;
+/** How far a print got before it was stopped. */
+const STOPPED_SHARE = 0.2;
 const OPERATORS = ['Ada', 'Ben', 'Mira'] as const;
 
 /** When each printer starts its first job. */
@@ -65,8 +69,11 @@ export function sampleHistory(): readonly Event[] {
   const createdAt = new Map<string, number>();
   const started = new Map<string, number>();
   const estimates = new Map<string, number>();
+  const printed = new Set(
+    sampleShop().flatMap((command) => (command.type === 'job.start' ? command.id : [])),
+  );
   let queued = 32.5;
-  const timed = sampleShop().map((command, n): Readonly<{ hour: number; command: CommandInput }> => {
+  const timed = sampleShop().flatMap((command, n): Timed | Timed[] => {
     if (command.type === 'job.create') {
       const { id = '', printer, weightMg } = command;
       const estimateSeconds = estimateOf(weightMg ?? 0);
@@ -82,11 +89,17 @@ export function sampleHistory(): readonly Event[] {
     if (command.type === 'job.start') return { hour: started.get(command.id) ?? 0, command };
     if (command.type === 'job.finish' || command.type === 'job.cancel') {
       const start = started.get(command.id) ?? 0;
-      const duration = (estimates.get(command.id) ?? 0) * (command.type === 'job.finish' ? 1 : 0.2);
+      const duration = (estimates.get(command.id) ?? 0) * (command.type === 'job.finish' ? 1 : STOPPED_SHARE);
       const end = nextOpenHour(Math.max(start + duration, createdAt.get(command.id) ?? 0) + 0.05);
-      const { printer } = findSampleJob(command.id);
-      free.set(printer, end + 0.25 + (n % 7) / 10);
-      return { hour: end, command };
+      const { printer, weightMg, note } = findSampleJob(command.id);
+      free.set(printer ?? '', end + 0.25 + (n % 7) / 10);
+      if (command.type === 'job.finish' || !printed.has(command.id)) return { hour: end, command };
+      // Cancelling alone would leave the filament that the print used unknown.
+      const usedMg = Math.round((weightMg ?? 0) * STOPPED_SHARE);
+      return [
+        { hour: end, command: { type: 'job.fail', id: command.id, usedMg, reason: note } },
+        { hour: end, command },
+      ];
     }
     return { hour: 6.9 + n / 1000, command };
   });
@@ -101,7 +114,7 @@ export function sampleHistory(): readonly Event[] {
 }
 
 /** Three tasks for each printer. The plates were washed this morning, and one printer needs lubricating. */
-function maintenance(): readonly Readonly<{ hour: number; command: CommandInput }>[] {
+function maintenance(): readonly Timed[] {
   return Object.keys(FIRST_START).flatMap((printer, n) => {
     const idOf = (task: number) => `M-${String(n * 3 + task + 1).padStart(4, '0')}`;
     const unlubricatedHours = printer === 'Voron-24' ? 201 : 15 * n;
@@ -125,9 +138,8 @@ function maintenance(): readonly Readonly<{ hour: number; command: CommandInput 
   });
 }
 
-/** Looks up the printer that a sample job was created with. */
-function findSampleJob(job: string): Readonly<{ printer: string }> {
-  for (const command of sampleShop())
-    if (command.type === 'job.create' && command.id === job) return { printer: command.printer ?? '' };
+/** Looks up the command that creates a sample job. */
+function findSampleJob(job: string) {
+  for (const command of sampleShop()) if (command.type === 'job.create' && command.id === job) return command;
   throw new Error(`There is no ${job}.`);
 }

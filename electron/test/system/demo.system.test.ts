@@ -124,7 +124,10 @@ it('finishes the print of a dropped file after its owner is killed', async () =>
   const OPENING_PRINTS = ['K1-Max', 'MK4S-1', 'MK4S-2', 'P1S-1'];
   await expect.poll(printing).toEqual(OPENING_PRINTS);
   expect(await get('prints?hasJob=false&printer=XL-1')).toMatchObject({
-    items: [{ name: 'shelf_hook.gcode', outcome: 'cancelled' }],
+    items: [{ name: 'shelf_hook.gcode', outcome: 'done' }],
+  });
+  expect(await get('prints?hasJob=false&outcome=cancelled')).toMatchObject({
+    items: [{ name: 'fan_duct_v3.gcode' }],
   });
   expect(await get('printers/K1-Max')).toMatchObject({ autoDispatch: true });
 
