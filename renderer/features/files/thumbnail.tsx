@@ -3,8 +3,9 @@ import type { Job, LibraryFile } from '#shared/domain/model.ts';
 import { findPart, findPlate, platesOf } from '#shared/domain/parts/plates.ts';
 import type { PlateRef } from '#shared/domain/parts/schema.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { partOfPlate, useLibrary } from './parts.ts';
+import { useLibrary } from './parts.ts';
 import { Picture } from './picture.tsx';
+import { picturedModel } from './pictured-model.ts';
 import { colourOfJob, shadeOf } from './printed-colour.ts';
 
 /** A name or `#rrggbb`, in which the part is shown. A plate of several filaments keeps the slicer's. */
@@ -20,11 +21,9 @@ type ThumbnailProps = Coloured &
 /** The picture of a plate, or else of its part's model, or an icon. Decorative: pair it with the file's name. */
 export function Thumbnail({ file: given, plateIndex = null, colour }: ThumbnailProps) {
   const plate = given?.plates.find(({ index, thumbnail }) => thumbnail && index === (plateIndex ?? index));
-  const file = useReplica(({ tables: { parts, files } }) => {
-    if (plate !== undefined || given === undefined) return given;
-    const mesh = files.get(partOfPlate(parts, { fileId: given.id, plateIndex })?.model?.meshId);
-    return mesh?.thumbnails.length ? mesh : undefined;
-  });
+  const file = useReplica(({ tables }) =>
+    plate || !given ? given : picturedModel(tables, given, plateIndex),
+  );
   const hex = useReplica(({ tables }) => shadeOf(tables, colour));
   // A second material may be an inlay just as well as supports.
   const isMulticolour = ((plate ?? (given && findPlate(given, plateIndex)))?.filaments.length ?? 0) > 1;

@@ -23,8 +23,8 @@ function Sample({ trial: { text, sample } }: Readonly<{ trial: Trial }>) {
     <figure className="template-sample">
       <Thumbnail file={file} />
       <figcaption>
-        <strong>{text}</strong>{' '}
-        <span className="muted">{file?.mesh && <Size sizeMm={file.mesh.sizeMm} />}</span>
+        <strong>{text}</strong>
+        <p className="muted">{file?.mesh && <Size sizeMm={file.mesh.sizeMm} />}</p>
         {doubts.length > 0 && (
           <Warning text={[...doubts, translator.t('personalised.trial.waits')].join(' ')} />
         )}
