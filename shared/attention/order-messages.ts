@@ -94,7 +94,7 @@ export function formatOrderItem(translator: Translator, item: OrderItem): [title
       ];
     case 'stock':
       return [
-        t(item.shortages.length > 0 ? 'attention.titles.shortage' : 'attention.titles.stock'),
+        t(`attention.titles.${stockTitle(item)}`),
         formatNames(translator, [
           ...item.shortages.map((shortage) => {
             const amount = translator.roundedWeight(shortage.shortMg);
@@ -104,6 +104,11 @@ export function formatOrderItem(translator: Translator, item: OrderItem): [title
         ]),
       ];
   }
+}
+
+function stockTitle({ shortages, parts }: ItemOf<'stock'>) {
+  if (shortages.length === 0) return 'stock';
+  return parts.length === 0 ? 'shortage' : 'shortageAndParts';
 }
 
 function formatToSlice(

@@ -42,3 +42,16 @@ it('knows that one large spool on order covers what jobs lack', () => {
     'on order',
   );
 });
+
+it('does not call a bought part filament when both are short', () => {
+  const shop = new OrderShop({ totalMg: 1_000_000, remainingMg: 500_000 }).do(
+    job('A', { weightMg: 2_000_000 }),
+  );
+  expect(stockRows(shop).join()).toContain('Not enough filament');
+  shop.do(
+    { type: 'part.create', id: 'magnet', name: 'Magnet', bought: { stock: 0 } },
+    product({ boughtParts: [{ part: 'magnet', quantity: 7 }] }),
+    order('B', [{ sku: 'LID', quantity: 1 }]),
+  );
+  expect(stockRows(shop).join()).toMatch(/Short of filament and parts.*Magnet/);
+});

@@ -38,6 +38,7 @@ export const attention: Translation<typeof english> = {
     colour: 'Ist die Farbe egal?',
     shade: 'Geht ein anderer Farbton?',
     shortage: 'Zu wenig Filament',
+    shortageAndParts: 'Filament und Teile knapp',
     maintenance: 'Wartung fällig',
     readOnly: 'Speichern nicht möglich',
     workstationDown: 'Computer offline',

@@ -36,6 +36,7 @@ export const attention = {
     colour: 'Will any colour do?',
     shade: 'Will another shade do?',
     shortage: 'Not enough filament',
+    shortageAndParts: 'Short of filament and parts',
     maintenance: 'Maintenance due',
     readOnly: 'Changes cannot be saved',
     workstationDown: 'Computer offline',
