@@ -29,7 +29,7 @@ import {
   Warning,
 } from './model-facts.tsx';
 import { ModelView } from './model-view.tsx';
-import { SaveReport, SetUpSlicing } from './profile-test.tsx';
+import { ChangeProfile, SaveReport, SetUpSlicing } from './profile-test.tsx';
 import { useScale } from './scale.tsx';
 import { SliceByHand } from './slice-actions.tsx';
 import { SliceSettingsFields, useSliceSettings } from './slice-settings.tsx';
@@ -138,6 +138,7 @@ export function ModelPanel({
               {t('slicing.cancel')}
             </CommandButton>
           )}
+          {state?.code === 'failed' && <ChangeProfile problem={state.problem} />}
           {(isIdle || state?.code === 'failed') && !part.model.withdrawn && (
             <CommandButton needs="part.slice" command={slice}>
               {t(isIdle ? 'slicing.slice' : 'jobs.history.tryAgain')}

@@ -41,15 +41,22 @@ export function SaveReport({
   );
 }
 
-export function SetUpSlicing() {
+export function SetUpSlicing({ label = 'setUp' }: Readonly<{ label?: 'setUp' | 'changeProfile' }>) {
   const { t } = useTranslator();
   return (
     <Allowed needs="file.edit">
       <a className="button" href={settingsHref('slicing')} onClick={closeDialog}>
-        {t('slicing.setUp')}
+        {t(`slicing.${label}`)}
       </a>
     </Allowed>
   );
+}
+
+/** The refusals that another file as the profile cures. */
+const PROFILE_PROBLEMS: readonly SliceProblem['code'][] = ['addedEjection', 'olderProfile', 'noSettings'];
+
+export function ChangeProfile({ problem }: Readonly<{ problem: SliceProblem }>) {
+  return PROFILE_PROBLEMS.includes(problem.code) && <SetUpSlicing label="changeProfile" />;
 }
 
 /** The buttons for a profile that has failed its test. */

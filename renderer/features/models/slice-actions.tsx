@@ -22,7 +22,7 @@ import { FixModel } from '../personalised/fill-actions.tsx';
 import { CommandButton } from '../today/buttons.tsx';
 import type { ModelProps } from './model-facts.tsx';
 import { DownloadPlate } from '../mixed/download-plate.tsx';
-import { SaveReport, SetUpSlicing } from './profile-test.tsx';
+import { ChangeProfile, SaveReport, SetUpSlicing } from './profile-test.tsx';
 
 /** A list of rows asks only once. */
 let finding: Promise<DesktopStatus | null> | undefined;
@@ -145,6 +145,7 @@ function SlicingFix({ item: { subject, state, orders } }: ItemProps) {
   )
     return (
       <>
+        <ChangeProfile problem={state.problem} />
         <CommandButton needs="jobs.manage" command={{ type: 'part.slice', id }}>
           {t('jobs.history.tryAgain')}
         </CommandButton>

@@ -7,7 +7,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { PlateQuantity } from '../files/plate-quantity.tsx';
 import { SuggestionButtons } from '../files/suggestions.tsx';
 import { ToFillAction } from '../personalised/fill-actions.tsx';
-import { FailedTestActions } from '../models/profile-test.tsx';
+import { ChangeProfile, FailedTestActions } from '../models/profile-test.tsx';
 import { ToSliceAction } from '../models/slice-actions.tsx';
 import { AnswerButton } from '../orders/answers/answer-button.tsx';
 import { ChooseEarlierOrders } from '../stores/earlier-orders.tsx';
@@ -74,7 +74,12 @@ export function OrderAction({ item }: Readonly<{ item: OrderItem }>): ReactNode 
     case 'toSlice':
       return <ToSliceAction item={item} />;
     case 'failedProfile':
-      return <FailedTestActions profile={item.profile.id} problem={item.problem} scope="page" />;
+      return (
+        <>
+          <ChangeProfile problem={item.problem} />
+          <FailedTestActions profile={item.profile.id} problem={item.problem} scope="page" />
+        </>
+      );
     case 'samePart':
       return <SuggestionButtons item={item} />;
     case 'newPlates':

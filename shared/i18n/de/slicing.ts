@@ -30,6 +30,7 @@ export const slicing: Translation<typeof english> = {
   downloadPlate: 'Geslicte Datei herunterladen',
   saveReport: 'Bericht speichern',
   setUp: 'Slicen einrichten',
+  changeProfile: 'Profil wechseln',
   noQuote:
     'Keine Schätzung, weil es dafür kein Profil gibt. Speichern und später slicen ist trotzdem möglich.',
   warnings: {
@@ -98,7 +99,7 @@ export const slicing: Translation<typeof english> = {
     title: 'Slicer',
     description: 'Jeder Computer, der den Slicer eines Profils hat, kann damit slicen.',
     program: 'Slicer auf diesem Computer',
-    usual: 'Werden an den üblichen Orten gesucht',
+    usual: 'PrintRaft sucht sie an den üblichen Orten.',
     elsewhere:
       'Wird ein installierter Slicer nicht gefunden, ihn an dieser Stelle in der Desktop-App jenes Computers wählen oder PrintRaft dort mit --slicer und seinem Pfad starten.',
     choose: 'Slicer wählen…',
@@ -154,7 +155,7 @@ export const slicing: Translation<typeof english> = {
     otherTemperature: 'Der Slicer hat eine andere Temperatur eingestellt als das Profil:',
     otherGcode: 'Der Slicer hat den Start-, End- oder sonstigen eigenen G-Code des Profils geändert:',
     addedEjection:
-      'Der Auswurf des Profils wurde erst nach dem Slicen eingefügt und würde neuen Platten fehlen. In den End-G-Code des Slicers übernehmen und die neue Datei wählen. Der erste fehlende Befehl:',
+      'Der Auswurf des Profils wurde erst nach dem Slicen eingefügt und würde neuen Platten fehlen. In den End-G-Code des Slicers übernehmen, die neue Datei zur Bibliothek hinzufügen und zum Profil machen. Der erste fehlende Befehl:',
     otherSettings: 'Der Slicer hat eine Einstellung des Profils geändert:',
     olderProfile:
       'Das Profil stammt aus einer anderen Version des Slicers. Sein Teil erneut slicen und die neue Datei wählen, denn diese Version ändert eine Einstellung:',

@@ -28,6 +28,7 @@ export const slicing = {
   downloadPlate: 'Download sliced file',
   saveReport: 'Save report',
   setUp: 'Set up slicing',
+  changeProfile: 'Change profile',
   noQuote:
     'No estimate, because the shop has no slicing profile for it. You can still save it, and slice it later.',
   warnings: {
@@ -92,7 +93,7 @@ export const slicing = {
     title: 'Slicers',
     description: 'Any computer that has a profile’s slicer does its slicing.',
     program: 'Slicers on this computer',
-    usual: 'Looked for where they are usually installed',
+    usual: 'PrintRaft looks where they are usually installed.',
     elsewhere:
       'If a slicer is installed but not found, choose it here in that computer’s desktop app, or start PrintRaft there with --slicer and its path.',
     choose: 'Choose a slicer…',
@@ -145,7 +146,7 @@ export const slicing = {
     otherTemperature: 'The slicer set another temperature than the profile does:',
     otherGcode: 'The slicer changed the profile’s start, end or other custom G-code:',
     addedEjection:
-      'The profile’s ejection was added after slicing, so new plates would lack it. Put it in the slicer’s end G-code and choose the new file. The first missing command:',
+      'The profile’s ejection was added after slicing, so new plates would lack it. Put it in the slicer’s end G-code, add the new file to the library, and make it the profile. The first missing command:',
     otherSettings: 'The slicer changed one of the profile’s settings:',
     olderProfile:
       'The profile is from another version of the slicer. Slice its part again and choose the new file, because this version changes a setting:',
