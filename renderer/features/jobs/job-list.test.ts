@@ -125,3 +125,12 @@ it.each([
   const outlook = context.forecast.jobs.get(id)!;
   expect(waitingFor(ENGLISH, shop, shop.job(id), outlook, start)).toMatchObject({ text, detail: '' });
 });
+
+it.each([
+  ['A', ''],
+  ['B', 'Could start now on B'],
+])('does not say that a job waits if it could start out of turn on %s', (free, detail) => {
+  const outlook = context.forecast.jobs.get('Late')!;
+  const waiting = waitingFor(ENGLISH, shop, shop.job('Late'), outlook, null, [], free);
+  expect(waiting).toMatchObject({ text: 'Queued for A', detail });
+});

@@ -30,6 +30,7 @@ export function coveringPrint({ prints }: Pick<Shop, 'prints'>, { coveredBy }: J
  * @param outlook null until the forecast knows the job
  * @param start how it would start on a free printer, if the planner gives it one next
  * @param lacks what would still keep it from starting by itself on the printer that has it next
+ * @param free the printer on which a person could start it out of turn
  */
 export function waitingFor(
   translator: Translator,
@@ -38,6 +39,7 @@ export function waitingFor(
   outlook: Pick<Outlook, 'obstacle' | 'next'> | null,
   start: StartOption | null,
   lacks: readonly Blocker[] = [],
+  free: string | null = null,
 ): Waiting {
   const { t, andList } = translator;
   const { obstacle = null, next = null } = outlook ?? {};
@@ -83,6 +85,12 @@ export function waitingFor(
   }
   if (next === null) return say('quiet', t(obstacle ? 'jobs.status.anyPrinter' : 'jobs.filters.Queued'));
   if (lacking !== '') return say('task', t('jobs.status.printer', { printer: next.printer }), lacking);
+  if (free !== null)
+    return say(
+      'quiet',
+      t('jobs.status.later', { printer: next.printer }),
+      free === next.printer ? '' : t('jobs.status.free', { printer: free }),
+    );
   // In a shop without automatic dispatch, every job is started by hand.
   const byHand = next.byHand && countAutomatic(shop.printers) > 0;
   return say(

@@ -11,8 +11,9 @@ export function useWaiting(job: Job): Waiting {
   const outlook = useOutlook(job.id);
   const planned = usePlannedPrinters(job.id);
   return useQueue((shop) => {
-    const start = planned && freeStart(translator, shop, job.id, planned);
+    const start = freeStart(translator, shop, job.id, planned);
     const place = planned?.find(({ printer }) => printer === start?.printer);
-    return waitingFor(translator, shop, job, outlook, place ? start : null, (place ?? planned?.[0])?.lacks);
+    const lacks = (place ?? planned?.[0])?.lacks;
+    return waitingFor(translator, shop, job, outlook, place ? start : null, lacks, start?.printer);
   });
 }

@@ -117,6 +117,8 @@ export const jobs: Translation<typeof english> = {
     load: '{{filament}} in {{printer}} einlegen',
     plate: 'Platte von {{printer}} räumen',
     printer: 'Wartet auf {{printer}}',
+    later: 'Eingeplant für {{printer}}',
+    free: 'Könnte jetzt auf {{printer}} starten',
     shares: 'Druckt auf {{printer}} mit',
     covered: 'Druckt auf einer anderen Platte mit',
     anyPrinter: 'Wartet auf einen Drucker',

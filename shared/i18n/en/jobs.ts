@@ -111,6 +111,8 @@ export const jobs = {
     load: 'Load {{filament}} on {{printer}}',
     plate: 'Clear the plate on {{printer}}',
     printer: 'Waiting for {{printer}}',
+    later: 'Queued for {{printer}}',
+    free: 'Could start now on {{printer}}',
     shares: 'Shares a plate on {{printer}}',
     covered: 'Shares a plate',
     anyPrinter: 'Waiting for a printer',

@@ -23,8 +23,8 @@ import type { Ruler } from './use-ruler.ts';
 /** In rem: a bar's padding and borders, and the column of its icons. */
 const PADDING = 0.7;
 const ICONS = 1.05;
-/** The longest name below a printer's. */
-const MAX_NAME = 32;
+/** The longest name below a printer's. A slicer's usual one, `bracket_0.4n_0.2mm_PETG_MK4S_1h3m.gcode`, has 39 characters. */
+const MAX_NAME = 56;
 
 export type Scale = Readonly<{ now: number; view: Period; ruler: Ruler }>;
 
