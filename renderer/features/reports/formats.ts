@@ -12,8 +12,9 @@ export function useReportFormats(currency: string) {
   return useMemo(() => {
     const amounts = new Intl.NumberFormat(locale, { style: 'currency', currency });
     const shares = new Intl.NumberFormat(locale, { style: 'percent' });
+    const tenths = new Intl.NumberFormat(locale, { maximumFractionDigits: 1 });
     const money = (cents: number) => amounts.format(cents / 100);
-    const hours = (value: number) => t('reports.hours', { hours: number(Math.round(value * 10) / 10) });
+    const hours = (value: number) => t('reports.hours', { hours: tenths.format(value) });
     const percent = (share: number | null) => (share === null ? '–' : shares.format(share));
     const cost = ({ cents, complete }: Cost) => {
       if (cents === null) return t('reports.unknown');

@@ -50,7 +50,7 @@ it('confirms a dropped export, and then prices a variant in the form and in an o
     'b,Corner Bracket,Color,Red,,,CB-R,4,active\nb,,,Blue,,,CB-B,5,\no,Owl,,,,,OWL,9,active\nd,Old Hook,,,,,H,1,draft\n';
   await dropFiles(page, await exportOf(rows));
   const table = dialogOf(page, TITLE);
-  await expectText(table, 'No part has this name', 'Not on sale', '3 are left out');
+  await expectText(table, 'No part has this name', 'Not on sale', '3 listings will not be added');
   await dropFiles(page, samplePath('corner-bracket.gcode'));
   await expectText(table, 'corner-bracket', 'Add 1 product');
   await fill(table, { 'Part for Owl': 'byHand' });

@@ -74,7 +74,7 @@ export const orderScreens: Translation<typeof english> = {
     inStock: '{{number}} frei im Bestand',
     weight: 'Gewicht pro Platte (g)',
     howMany: 'Wie viele ergibt eine Platte? Das steht nicht in der Datei.',
-    notStated: 'Diese Angabe fehlt in der Datei.',
+    notStated: 'Ergänzen, was in der Datei fehlt.',
     startsAgain: 'Die bisherigen Teile zählen dann nicht mehr, und die ganze Menge wird neu gedruckt.',
     shippedLine: 'Schon versendet, nur der Preis lässt sich ändern',
     lineDiscount: 'Rabatt auf {{name}}',

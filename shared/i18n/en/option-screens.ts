@@ -32,7 +32,7 @@ export const optionScreens = {
   mainColour: 'Sets the main colour ({{colour}})',
   otherColour: 'Sets colour {{position}} ({{colour}})',
   hints: {
-    parts: 'A part that no value has is always printed.',
+    parts: 'A part that is ticked for no value is always printed.',
     colour: 'The colours of your filaments work without being listed.',
     material: 'The parts need a plate or a model for each material.',
     quantity: 'For a pack of ten, enter 10.',

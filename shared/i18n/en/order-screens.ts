@@ -66,7 +66,7 @@ export const orderScreens = {
     inStock: '{{number}} free in stock',
     weight: 'Weight per plate (g)',
     howMany: 'How many does a plate make? The file does not say.',
-    notStated: 'The file does not state this.',
+    notStated: 'Enter what the file does not state.',
     startsAgain: 'The parts so far will no longer count, and the whole quantity will be printed again.',
     shippedLine: 'Shipped, so only its price can change',
     lineDiscount: 'Discount on {{name}}',
