@@ -68,8 +68,6 @@ export const membership = {
     unknownInvitation: 'Diese Werkstatt kennt keine solche Einladung, oder sie wurde zurückgezogen.',
     otherShop: 'Diese Adresse gehört zu einer anderen Werkstatt.',
     declined: 'Jemand in der Werkstatt hat die Anfrage abgelehnt.',
-    digitsMismatch:
-      'Beitritt abgebrochen: Die Codes stimmten nicht überein. Die Verbindung wird möglicherweise abgefangen.',
     interference:
       'Beitritt abgebrochen: Eine Sicherheitsprüfung ist fehlgeschlagen. Die Verbindung wird möglicherweise abgefangen.',
     cancelled: 'Der Beitritt wurde abgebrochen.',

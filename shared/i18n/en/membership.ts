@@ -68,8 +68,6 @@ export const membership = {
     unknownInvitation: 'This invitation is not valid for this shop, or it was revoked.',
     otherShop: 'That address belongs to a different shop.',
     declined: 'The join request was declined.',
-    digitsMismatch:
-      'Joining was stopped because the codes did not match. Someone may be intercepting the connection.',
     interference:
       'Joining was stopped because a security check failed. Someone may be intercepting the connection.',
     cancelled: 'Joining was cancelled.',

@@ -262,7 +262,6 @@ describe('reordered, duplicated, foreign and malformed frames', () => {
       const context = shop.joinerContext(credential);
       const { toCandidate: toJoiner } = runHandshake(shop.hostContext(), context);
       const localInput = fc.constantFrom<JoinerInput>(
-        { type: 'differ' },
         { type: 'cancel' },
         { type: 'timeout' },
         { type: 'closed' },

@@ -69,10 +69,9 @@ describe('joining with digits', () => {
     expect([handshake.host.refusal, handshake.joiner.refusal]).toEqual([code, code]);
   });
 
-  it.each(['differ', 'cancel'] as const)('ends on both sides when the joining user chooses %s', (type) => {
-    const handshake = startHandshake(digits).onHost({ type: 'approve', by: 'n-0' }).onJoiner({ type });
-    const code = type === 'differ' ? 'digitsMismatch' : 'cancelled';
-    expect([handshake.host.refusal, handshake.joiner.refusal]).toEqual([code, code]);
+  it('ends on both sides when the joining user cancels', () => {
+    const handshake = startHandshake(digits).onHost({ type: 'approve', by: 'n-0' }).onJoiner({ type: 'cancel' });
+    expect([handshake.host.refusal, handshake.joiner.refusal]).toEqual(['cancelled', 'cancelled']);
     expect(handshake.host.admissions).toEqual([]);
   });
 
@@ -243,7 +242,7 @@ describe('the grant', () => {
   it('takes effect once complete, even if the connection then fails', async () => {
     const handshake = await completeAdmission(startHandshake(shop.invite()));
     handshake.onHost({ type: 'closed' });
-    for (const type of ['closed', 'timeout', 'cancel', 'differ', 'confirm'] as const)
+    for (const type of ['closed', 'timeout', 'cancel', 'confirm'] as const)
       handshake.joiner.step({ type });
     handshake.joiner.step({ type: 'unreadable', code: 'malformed' });
     handshake.joiner.step({ type: 'saved' });

@@ -93,11 +93,6 @@ export class JoinAttempt {
     this.#dispatch({ type: 'confirm' });
   }
 
-  /** The user reported that the digits differ. */
-  reportMismatch(): void {
-    this.#dispatch({ type: 'differ' });
-  }
-
   cancel(): void {
     this.#dispatch({ type: 'cancel' });
   }

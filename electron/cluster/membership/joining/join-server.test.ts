@@ -166,7 +166,7 @@ describe('JoinServer with digits', () => {
     for (let n = 0; n < 5; n++) {
       const { join } = connectJoiner(server, digits, { host: `10.0.0.${n}` });
       await settle();
-      join.reportMismatch();
+      join.cancel();
       await settle();
     }
     const waiting = connectJoiner(server, digits, { host: '10.0.0.9' });

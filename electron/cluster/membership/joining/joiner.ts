@@ -47,9 +47,8 @@ export type JoinerInput =
   | Readonly<{ type: 'start' }>
   | Readonly<{ type: 'frame'; frame: Frame }>
   | Readonly<{ type: 'unreadable'; code: RejectionReason }>
-  /** User input: the digits match, they differ, or the user cancels. */
+  /** User input: the digits match, or the user cancels, as when they differ. */
   | Readonly<{ type: 'confirm' }>
-  | Readonly<{ type: 'differ' }>
   | Readonly<{ type: 'cancel' }>
   /** Result of persisting the grant. */
   | Readonly<{ type: 'saved' }>
@@ -109,8 +108,6 @@ export function stepJoiner(context: JoinerContext, state: JoinerState, input: Jo
       return abort({ code: input.code });
     case 'confirm':
       return state.at === 'comparing' ? confirm(state) : { state, effects: [] };
-    case 'differ':
-      return state.at === 'comparing' ? abort({ code: 'digitsMismatch' }) : { state, effects: [] };
     case 'cancel':
       return abort({ code: 'cancelled' });
     case 'timeout':

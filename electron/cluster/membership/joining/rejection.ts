@@ -17,7 +17,6 @@ export const JOIN_REJECTION_CODES = [
   'otherShop',
   // Digit comparison.
   'declined',
-  'digitsMismatch',
   'interference',
   'cancelled',
   // Admission by the cluster.
