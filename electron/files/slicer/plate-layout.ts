@@ -1,5 +1,4 @@
 /** Where the objects of a 3MF's plate lie. */
-import { PNG, type PNGWithMetadata } from 'pngjs';
 import { z } from 'zod';
 import {
   MAX_OBJECTS,
@@ -8,6 +7,7 @@ import {
   type PlateObject,
 } from '#shared/contract/printer-control.ts';
 import { MAX_STATUS_TEXT } from '#shared/contract/printer-status.ts';
+import { decodePng } from '../../platform/png.ts';
 import { Archive } from './archive.ts';
 import { readJson, readObjects } from './three-mf.ts';
 import { MAX_IMAGE_BYTES } from './thumbnails.ts';
@@ -49,25 +49,9 @@ export function readLayout(path: string, index: number): Promise<PlateLayout> {
   });
 }
 
-/** pngjs goes by the last of several headers, and inflates an interlaced picture without any limit. */
-function isCheapToDecode(png: Buffer): boolean {
-  const width = png.readUInt32BE(16);
-  const height = png.readUInt32BE(20);
-  const isInterlaced = png[28] !== 0;
-  return png.lastIndexOf('IHDR') === 12 && !isInterlaced && Math.max(width, height) <= MAX_SIDE_PIXELS;
-}
-
-function decode(picture: Buffer): PNGWithMetadata | null {
-  try {
-    return isCheapToDecode(picture) ? PNG.sync.read(picture) : null;
-  } catch {
-    return null;
-  }
-}
-
 /** The slicer draws the plate from above, each object in the colour whose red, green and blue bytes are its id. */
 function fromPicture(picture: Buffer, objects: readonly Pick<PlateObject, 'id'>[]): Places | null {
-  const png = decode(picture);
+  const png = decodePng(picture, MAX_SIDE_PIXELS);
   if (png === null) return null;
   const { width, height, data } = png;
   const rowsById = new Map(objects.map(({ id }) => [Number(id), [] as Row[]]));

@@ -165,8 +165,8 @@ export class Cameras {
   }
 
   /** Whether a picture is too dark to show a print, as far as that can be told. Never rejects. */
-  async isDark({ type, bytes }: Picture): Promise<boolean> {
-    return type === 'image/jpeg' && !this.#stopped && this.#decoder.isDark(bytes).catch(() => false);
+  async isDark(picture: Picture): Promise<boolean> {
+    return !this.#stopped && this.#decoder.isDark(picture).catch(() => false);
   }
 
   receive(from: string, message: CameraMessage): void {

@@ -1,19 +1,28 @@
 import { encode } from 'jpeg-js';
-import { expect, it } from 'vitest';
+import { PNG } from 'pngjs';
+import { describe, expect, it } from 'vitest';
 import { isDark } from './darkness.ts';
 
-/** A grey picture of 100 rows, whose first `litRows` are white. */
-function picture(grey: number, litRows: number) {
-  const data = Buffer.alloc(4 * 64 * 100, grey).fill(255, 0, 4 * 64 * litRows);
-  return encode({ data, width: 64, height: 100 }).data;
-}
+const SIZE = { width: 64, height: 100 };
+const ENCODERS = {
+  'image/jpeg': (data: Buffer) => encode({ ...SIZE, data }).data,
+  'image/png': (data: Buffer) => PNG.sync.write(Object.assign(new PNG(SIZE), { data })),
+};
 
-it.each([
-  ['a dark room', picture(15, 0), true],
-  ['a dark room with a clock in the corner', picture(15, 2), true],
-  ['a lit bed in a black printer', picture(15, 20), false],
-  ['a dim room', picture(60, 0), false],
-  ['a picture that cannot be decoded', Buffer.of(0xff, 0xd8, 0xff, 0xe0), false],
-])('judges %s', (_, jpeg, expected) => {
-  expect(isDark(jpeg)).toBe(expected);
+describe.each(['image/jpeg', 'image/png'] as const)('%s', (type) => {
+  /** A grey picture of 100 rows, whose first `litRows` are white. */
+  function picture(grey: number, litRows: number) {
+    const pixels = Buffer.alloc(4 * SIZE.width * SIZE.height, Uint8Array.of(grey, grey, grey, 255));
+    return ENCODERS[type](pixels.fill(255, 0, 4 * SIZE.width * litRows));
+  }
+
+  it.each([
+    ['a dark room', picture(15, 0), true],
+    ['a dark room with a clock in the corner', picture(15, 2), true],
+    ['a lit bed in a black printer', picture(15, 20), false],
+    ['a dim room', picture(60, 0), false],
+    ['a picture that cannot be decoded', picture(15, 0).subarray(0, 12), false],
+  ])('judges %s', (_, bytes, expected) => {
+    expect(isDark({ type, bytes })).toBe(expected);
+  });
 });

@@ -5,6 +5,7 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import type { CameraSize } from '#shared/contract/camera.ts';
+import type { Picture } from '#shared/contract/print-files.ts';
 import { DriverError } from '../drivers/driver.ts';
 import type { Keyframe } from './h264/keyframe.ts';
 import { WORKER_SCRIPT } from './worker-script.ts';
@@ -68,8 +69,8 @@ export class Decoder {
     }
   }
 
-  isDark(jpeg: Uint8Array): Promise<boolean> {
-    return this.#inTurn(() => this.#ask<boolean>({ jpeg }));
+  isDark(picture: Picture): Promise<boolean> {
+    return this.#inTurn(() => this.#ask<boolean>({ picture }));
   }
 
   /** Ends the thread. The next keyframe starts another. */

@@ -1,5 +1,6 @@
 /** The thread that turns keyframes into JPEG images, and tells whether an image is dark. Each message gets one reply. */
 import { parentPort } from 'node:worker_threads';
+import type { Picture } from '#shared/contract/print-files.ts';
 import { isDark } from './darkness.ts';
 import { H264Error } from './h264/bit-reader.ts';
 import { decodeKeyframe, type Keyframe } from './h264/keyframe.ts';
@@ -7,7 +8,7 @@ import { toJpeg } from './h264/to-jpeg.ts';
 
 export type DecodeRequest = Readonly<{ keyframe: Keyframe; maxPixels: number }>;
 /** The reply is whether the image is dark. */
-export type LightRequest = Readonly<{ jpeg: Uint8Array }>;
+export type LightRequest = Readonly<{ picture: Picture }>;
 /** Without an image, the keyframe is damaged, or else `unsupported` names what it needs. */
 export type DecodeReply = Readonly<{ jpeg: Uint8Array; ms: number } | { unsupported: string | null }>;
 
@@ -22,5 +23,5 @@ function decode({ keyframe, maxPixels }: DecodeRequest): DecodeReply {
 }
 
 parentPort?.on('message', (request: DecodeRequest | LightRequest) =>
-  parentPort?.postMessage('jpeg' in request ? isDark(request.jpeg) : decode(request)),
+  parentPort?.postMessage('picture' in request ? isDark(request.picture) : decode(request)),
 );
