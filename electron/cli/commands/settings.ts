@@ -27,7 +27,7 @@ export function addSettingsCommand(program: Command, context: CliContext): void 
       printerControl: switchOption('--printer-control', 'whether connected printers are sent commands'),
       accessHeld: switchOption(
         '--hold-access',
-        'whether people, tokens and channels wait, as after a restore',
+        'whether people, tokens, channels and the detector wait, as after a restore',
       ),
     },
     run: async (changes) => {

@@ -143,7 +143,7 @@ export async function restoreBackup(
   log.info(
     `Restored the backup of ${new Date(backup.createdAt).toISOString()}. Printer control is off until you turn it on.`,
   );
-  log.info('Any people, tokens and channels wait until you review them on Today.');
+  log.info('Any people, tokens, channels and failure detector wait until you review them on Today.');
   if (backup.secrets === 'omitted') log.warn('Secrets were not restored. Enter the printers’ keys again.');
   for (const { name } of backup.missingFiles) log.warn(`The backup does not contain the file ${name}.`);
   return membership;

@@ -3,6 +3,7 @@ import type { ControlRequest, ControlResult } from '#shared/contract/printer-con
 import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 import { detectorOf, type DetectorSetting } from '#shared/domain/detector/schema.ts';
 import type { Shop } from '#shared/domain/model.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { Outbox } from '../outbox/outbox.ts';
 import type { Holders } from '../ownership/holders.ts';
@@ -73,7 +74,9 @@ export class FailureDetection {
 
   /** Call when the records have changed. It starts, replaces or ends the loop. */
   followSetting(): void {
-    const setting = detectorOf(this.#ports.shop());
+    const shop = this.#ports.shop();
+    // After a restore, the address may no longer be the shop's, so no picture goes there before an admin's review.
+    const setting = settingsOf(shop).accessHeld ? null : detectorOf(shop);
     if (setting === (this.#running?.setting ?? null)) return;
     this.stop();
     if (setting !== null) this.#running = { setting, loop: new WatchLoop(this.#loopPorts) };

@@ -1,12 +1,13 @@
 import { Fragment, useEffect, useState } from 'react';
 import { z } from 'zod';
 import { canSignIn } from '#shared/domain/access/permissions.ts';
+import { detectorOf } from '#shared/domain/detector/schema.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { poll } from '../../lib/poll.ts';
 import { settingsHref } from '../../shell/route.ts';
 import { useClients } from '../../store/clients.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useShopSettings, useTable } from '../../store/replica/replica-store.ts';
+import { useReplica, useShopSettings, useTable } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
 
 const NoFields = z.object({});
@@ -19,6 +20,7 @@ export function ReviewAccessDialog() {
   const users = [...useTable('users').values()].filter(canSignIn);
   const tokens = [...useTable('tokens').values()];
   const { v1Enabled } = useShopSettings();
+  const detector = useReplica(({ tables }) => detectorOf(tables));
   const [channels, setChannels] = useState<readonly string[]>([]);
   useEffect(
     () =>
@@ -63,6 +65,16 @@ export function ReviewAccessDialog() {
               <dd>{names.length > 0 ? andList(names) : t('recovery.access.none')}</dd>
             </Fragment>
           ))}
+          {detector && (
+            <>
+              <dt>
+                <a href={settingsHref('integrations')} onClick={closeDialog}>
+                  {t('detector.name')}
+                </a>
+              </dt>
+              <dd>{detector.url}</dd>
+            </>
+          )}
         </dl>
       </div>
     </CommandForm>

@@ -63,7 +63,7 @@ export const settingsFields = {
   }),
   accessHeld: input(z.boolean().default(false), {
     description:
-      'If true, as after a restore, tokens and passwords are refused and channels send nothing. The owner still gets in, and so does an admin at the app window.',
+      'If true, as after a restore, tokens and passwords are refused, and nothing goes to channels or the failure detector. The owner still gets in, and so does an admin at the app window.',
   }),
   anyColour: input(z.boolean().default(false), {
     description:

@@ -131,7 +131,7 @@ export const attention: Translation<typeof english> = {
     toolMap:
       'Der Filamentwechsler hat sie abgelehnt. Vor einem Druck außerhalb von PrintRaft neu einstellen.',
     controlOff: 'Drucker werden nur überwacht.',
-    accessHeld: 'Bis dahin warten Personen, Tokens und Benachrichtigungen.',
+    accessHeld: 'Bis dahin warten Personen, Tokens, Benachrichtigungen und die Fehldruckerkennung.',
     dispatchPaused: 'Nichts startet automatisch.',
     noForecast: 'Es wird weiter gedruckt, und PrintRaft versucht es erneut. Der Grund steht im Protokoll.',
     staffedHours: 'Die Endzeiten setzen voraus, dass auch nachts Platten geräumt werden.',

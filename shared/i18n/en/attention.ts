@@ -131,7 +131,7 @@ export const attention = {
     toolMap:
       'The filament changer refused your map. Set it again before you start a print outside PrintRaft.',
     controlOff: 'Printers are only monitored.',
-    accessHeld: 'People, tokens and notifications wait until then.',
+    accessHeld: 'People, tokens, notifications and failure detection wait until then.',
     dispatchPaused: 'Nothing starts automatically.',
     noForecast: 'Printing goes on, and PrintRaft keeps trying. The log has the reason.',
     staffedHours: 'Finish times assume that plates are cleared all night.',

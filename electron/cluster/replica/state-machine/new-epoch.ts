@@ -29,10 +29,10 @@ export function newEpochChanges(shop: Shop, members: ReadonlySet<string>): reado
   return changes;
 }
 
-/** A backup may hold people, tokens and channels that have been removed since, so they wait for an admin's review. */
+/** A backup's people, tokens, channels and detector may have been removed since, so they wait for an admin's review. */
 export function holdAccessChanges(shop: Shop): readonly Change[] {
   const hasChannels = [...shop.channels.values()].some(({ settings }) => settings.enabled);
-  if (!requiresSignIn(shop) && shop.tokens.size === 0 && !hasChannels) return [];
+  if (!requiresSignIn(shop) && shop.tokens.size === 0 && !hasChannels && shop.detectors.size === 0) return [];
   const settings = { ...settingsOf(shop), accessHeld: true };
   return [{ table: 'settings', id: settings.id, entity: settings }];
 }
