@@ -73,8 +73,8 @@ export function findAlarms(input: AttentionInput, trouble: readonly AttentionIte
     if (item.subject.type !== 'printer') return shopAlarm(item);
     const alarm = printerAlarm(item);
     if (item.kind === 'alarm') {
-      const awaitsPause = item.stage === 'printing' && shop.prints.get(item.print.id)?.alarm?.pause;
-      const key = printerKey(item.subject.id, `alarm:${encodeURIComponent(item.print.id)}`);
+      const awaitsPause = item.stage === 'printing' && shop.prints.get(item.print?.id)?.alarm?.pause;
+      const key = printerKey(item.subject.id, `alarm:${encodeURIComponent(item.print?.id ?? '')}`);
       return { ...alarm, key, graceMs: awaitsPause ? FAILURE_GRACE_MS : 0 };
     }
     if (item.kind !== 'fault' && item.kind !== 'failed') return alarm;

@@ -68,7 +68,7 @@ function check(shop: OrderShop): string[] {
   const waiting = done.filter(hasOpenAlarm).map(({ id }) => id);
   const counted = done.filter((print) => !hasOpenAlarm(print) && print.collectedAt !== null);
   const asked = printerItems(shop, new Map(), null, shop.now).flatMap((item) =>
-    item.kind === 'alarm' && item.stage === 'finished' ? item.print.id : [],
+    item.kind === 'alarm' && item.stage === 'finished' ? (item.print?.id ?? []) : [],
   );
   expect([asked, partsOnHand(shop), ledgerViolations(shop)]).toEqual([
     waiting,

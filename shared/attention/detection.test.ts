@@ -81,6 +81,13 @@ it('shows an alarm that could not be recorded', () => {
   expect(kinds(watch('alarm'))).toEqual(['alarm']);
 });
 
+it('shows the alarm of a print that the records lack, and names no other print', () => {
+  const unrecorded = { kind: 'alarm', severity: 'trouble', action: 'openPrinter', print: null };
+  expect(items({ ...watch('alarm'), file: 'next.gcode' })).toMatchObject([unrecorded]);
+  shop.do(report().end('done'));
+  expect(items(watch('alarm'))).toMatchObject([unrecorded]);
+});
+
 it("asks about a finished print's parts for as long as they are not counted", () => {
   shop.do(ALARM).do(report().end('done'));
   expect(kinds({ state: 'idle' })).toEqual(['alarm', 'plate']);

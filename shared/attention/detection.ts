@@ -1,5 +1,6 @@
 /** What failure detection asks of a person: to answer an alarm, or to fix what keeps prints from being watched. */
 import { type PrinterStatus, WATCH_PROBLEMS } from '../contract/printer-status.ts';
+import { mayBeRun } from '../domain/journal/align.ts';
 import { failureFinding } from '../domain/machines/status.ts';
 import type { Print, Shop } from '../domain/model.ts';
 import { hasOpenAlarm } from '../domain/prints/alarm-schema.ts';
@@ -23,6 +24,16 @@ const alarmItem = ({ shop, subject }: PrinterFacts, print: Print, stage: ItemOf<
   resumes: false,
 });
 
+/** The alarm of a print that the records lack cannot be answered, but the printer's page can stop the print. */
+const unrecordedAlarmItem = ({ subject, status }: PrinterFacts): AttentionItem => ({
+  ...itemBase('alarm', 'trouble', subject),
+  action: 'openPrinter',
+  print: null,
+  finding: null,
+  stage: status?.state === 'paused' ? 'paused' : 'printing',
+  resumes: false,
+});
+
 /** Asks about each finished print that is still on the plate, or whose parts wait to be counted. */
 export const finishedAlarmItems = (facts: PrinterFacts, finished: readonly Print[] = []): AttentionItem[] =>
   finished
@@ -40,6 +51,8 @@ export function withRunningAlarm(
 ): (AttentionItem | null)[] {
   const { shop, status, running } = facts;
   const print = shop.prints.get(running?.id);
+  if (status?.watch?.state === 'alarm' && !(print && mayBeRun(print, status)))
+    return [unrecordedAlarmItem(facts), reported];
   if (print?.outcome !== 'running' || reported?.kind === 'unknownOutcome') return [reported];
   const { alarm, attempt } = print;
   const isPaused = status?.state === 'paused';

@@ -94,10 +94,10 @@ export const ITEM_SCHEMAS = [
   }),
   item(
     'alarm',
-    ['answerAlarm'],
+    ['answerAlarm', 'openPrinter'],
     'A print may have failed. Answer with `print.dismissAlarm`, or with `print.fail`, which is `print.correct` once it has finished.',
     {
-      print: PrintSummary,
+      print: print.meta({ description: 'Null for a print that began without a majority.' }),
       finding: CameraFinding.nullable().meta({ description: 'What the printer saw. Null for the detector.' }),
       stage: z.enum(['printing', 'pauseFailed', 'paused', 'finished']),
       resumes: z
@@ -170,7 +170,7 @@ export const ITEM_SCHEMAS = [
     warning: WorkstationWarning,
   }),
   item('joinRequest', ['admit'], 'A computer asks to join the shop.', {}),
-  item('accessHeld', ['reviewAccess'], 'After a restore, people, tokens and channels wait for a review.', {}),
+  item('accessHeld', ['reviewAccess'], 'After a restore, people, tokens, channels and the detector wait for a review.', {}),
   item('controlOff', ['enableControl'], 'Connected printers are only monitored.', {}),
   item('dispatchPaused', ['resumeDispatch'], 'Nothing starts automatically.', {}),
   item(

@@ -1,6 +1,7 @@
 /** When a print is checked, and what its pictures add up to. See docs/development/printing.md#failure-detection. */
 import type { PrinterStatus, WatchProblem } from '#shared/contract/printer-status.ts';
 import { ejectingSince } from '#shared/domain/ejection/duration.ts';
+import { mayBeRun } from '#shared/domain/journal/align.ts';
 import type { Print, Shop } from '#shared/domain/model.ts';
 import { printUnderWay } from '#shared/domain/prints/lookup.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
@@ -36,7 +37,7 @@ const LIGHT_KEPT_MS = 5 * MINUTE_MS;
 const SAME_SIZE_SHARE = 0.1;
 
 /**
- * Whether a picture's light has to be measured, which costs more than the rest of its check. Darkness changes a JPEG's
+ * Whether a picture's light has to be measured, which costs more than the rest of its check. Darkness changes a picture's
  * size, so one of 104 kB after a lit one of 100 kB counts as lit too, for up to five minutes.
  */
 export const mayBeDark = (last: Light | null, { at, bytes }: Omit<Light, 'isDark'>): boolean =>
@@ -51,12 +52,11 @@ export function printShownBy(
   status: PrinterStatus,
 ): Print | undefined {
   const print = printUnderWay(shop.printers.get(status.printer), (id) => shop.prints.get(id));
-  const file = print?.attempt?.fileName ?? print?.run?.file ?? null;
-  return file === null || status.file === null || file === status.file ? print : undefined;
+  return print && mayBeRun(print, status) ? print : undefined;
 }
 
 /** Whether a printer is laying down a part. Most report `printing` while they heat, level or eject, too. */
-export function isExtruding(status: PrinterStatus, print: Print): boolean {
+export function isExtruding(status: PrinterStatus, print: Print | undefined): boolean {
   const { state, stale, temperatures, filamentUsedMm, layer, progress } = status;
   if (state !== 'printing' || stale || ejectingSince(print) !== null) return false;
   const counters = [filamentUsedMm, layer].filter((counter) => counter !== null);

@@ -132,6 +132,34 @@ it('shows an alarm without a majority, and records it later', async () => {
   expect(alarm()).toMatchObject({ photoAt: 1 });
 });
 
+it('watches a print that began without a majority, and records its alarm once the print is recorded', async () => {
+  const { shop, statuses, world, photos, state } = setUp();
+  shop.do(reportsOf(shop, 'P1').run(false, { outcome: 'done' })).advance(600_000);
+  Object.assign(world, { answer: 0.9, hasMajority: false });
+  statuses.set('P1', printingStatus('P1', { state: 'idle', outcome: 'done' }));
+  await pass(60);
+  expect(state()).toBeNull();
+  statuses.set('P1', printingStatus('P1'));
+  await pass(40);
+  expect(state()).toBe('alarm');
+  world.hasMajority = true;
+  shop.do(reportsOf(shop, 'P1').run(true));
+  await pass(2);
+  expect([shop.print('P-0002').alarm?.photoAt, photos]).toEqual([1, ['P1 lit 2']]);
+});
+
+it("does not give a reprint's alarm to the finished print that the records still name", async () => {
+  const { shop, statuses, world, state, alarm } = setUp();
+  shop.do(reportsOf(shop, 'P1').run(true, { runId: '7' }));
+  await pass(2);
+  Object.assign(world, { answer: 0.9, hasMajority: false });
+  statuses.set('P1', printingStatus('P1', { runId: '8' }));
+  await pass(70);
+  world.hasMajority = true;
+  await pass(2);
+  expect([state(), alarm()]).toEqual(['alarm', null]);
+});
+
 it('shows an alarm while its picture waits for a disk that hangs', async () => {
   const { world, state } = setUp();
   Object.assign(world, { answer: 0.9, diskMs: 600_000 });

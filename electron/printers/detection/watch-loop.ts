@@ -12,8 +12,11 @@ import {
 } from '#shared/contract/printer-status.ts';
 import type { InternalCommand } from '#shared/domain/commands.ts';
 import type { DetectorProblem } from '#shared/domain/detector/schema.ts';
-import type { Print, Shop } from '#shared/domain/model.ts';
+import { identityOf, mayBeSameRun } from '#shared/domain/journal/align.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import type { RunIdentity } from '#shared/domain/printers/connection-schema.ts';
 import { SECOND_MS } from '#shared/lib/time.ts';
+import { isRunning } from '../print-loop/runs.ts';
 import { DetectorError } from './printguard.ts';
 import {
   isAlarming,
@@ -51,10 +54,15 @@ export type WatchPorts = Readonly<{
   onError: (error: unknown) => void;
 }>;
 
+/** `photoAt` is set once the picture is being stored. */
+type Alarm = { readonly picture: Picture; photoAt?: Promise<number | null> };
+
 /** One running print. Its times are by the loop's clock. */
 type Watched = {
-  readonly print: string;
   readonly printer: string;
+  readonly run: RunIdentity;
+  /** Null while the records lack the run, as when it began without a majority. */
+  print: string | null;
   isExtruding: boolean;
   /** Whether a check or a command is under way. */
   isBusy: boolean;
@@ -69,7 +77,7 @@ type Watched = {
   checks: readonly (WatchProblem | null)[];
   problem: WatchProblem | null;
   /** An alarm that is not in the log yet. */
-  alarm: Readonly<{ photoAt: number | null }> | null;
+  alarm: Alarm | null;
 };
 
 /** Runs from its construction until `stop`. Each setting of the detector needs a new instance. */
@@ -122,10 +130,13 @@ export class WatchLoop {
     const before = this.#watched;
     this.#watched = new Map();
     for (const status of this.#ports.heldStatuses()) {
-      const print = status.camera ? printShownBy(this.#ports.shop(), status) : undefined;
-      if (print?.alarm !== null) continue;
+      const print = printShownBy(this.#ports.shop(), status);
+      const needsWatching = print ? print.alarm === null : isRunning(status);
+      if (!status.camera || !needsWatching) continue;
       const known = before.get(status.printer);
-      const watched = known?.print === print.id ? known : newWatched(print);
+      const isKnown = known && (known.print ? known.print === print?.id : mayBeSameRun(known.run, status));
+      const watched = isKnown ? known : newWatched(status);
+      watched.print = print?.id ?? null;
       watched.isExtruding = isExtruding(status, print);
       watched.isSteady &&= watched.isExtruding;
       this.#watched.set(status.printer, watched);
@@ -175,13 +186,14 @@ export class WatchLoop {
     if (typeof result !== 'number' || !this.#isCurrent(watched)) return;
     watched.scores = [...watched.scores, result].slice(-WINDOW);
     if (isAlarming(watched.scores)) {
-      // The status shows the alarm even if the disk hangs.
-      watched.alarm = { photoAt: null };
-      watched.alarm = { photoAt: await this.#ports.keepPhoto(watched.print, picture) };
+      watched.alarm = { picture };
       await this.#raise(watched);
-    }
-    if (this.#ports.shop().prints.get(watched.print)?.watched === false)
-      void this.#submit({ type: 'print.watch', print: watched.print });
+    } else this.#markWatched(watched);
+  }
+
+  #markWatched({ print }: Watched): void {
+    if (print !== null && this.#ports.shop().prints.get(print)?.watched === false)
+      void this.#submit({ type: 'print.watch', print });
   }
 
   /** Returns a picture's score, or why it has none. The same picture is never scored twice, or it would be an alarm. */
@@ -233,8 +245,13 @@ export class WatchLoop {
     }
   }
 
-  #raise({ print, alarm }: Watched): Promise<unknown> {
-    return this.#submit({ type: 'print.alarm', print, seenBy: 'detector', photoAt: alarm?.photoAt ?? null });
+  /** Records an alarm, if its print is recorded. Until then, only the status shows it. */
+  async #raise(watched: Watched): Promise<void> {
+    const { print, alarm } = watched;
+    if (print === null || alarm === null) return;
+    alarm.photoAt ??= this.#ports.keepPhoto(print, alarm.picture);
+    await this.#submit({ type: 'print.alarm', print, seenBy: 'detector', photoAt: await alarm.photoAt });
+    this.#markWatched(watched);
   }
 
   /** A command that is not committed, as without a majority, is sent again for as long as the records lack it. */
@@ -243,9 +260,10 @@ export class WatchLoop {
   }
 }
 
-const newWatched = ({ id, printer }: Print): Watched => ({
-  print: id,
-  printer,
+const newWatched = (status: PrinterStatus): Watched => ({
+  printer: status.printer,
+  run: identityOf(status),
+  print: null,
   isExtruding: false,
   isBusy: false,
   checkedAt: -INTERVAL_MS,

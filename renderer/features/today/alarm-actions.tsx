@@ -1,6 +1,6 @@
 /** The answers to a print's alarm, and the fixes for prints that are not watched. */
 import { useState } from 'react';
-import type { ItemOf } from '#shared/attention/item.ts';
+import type { ItemOf, PrintSummary } from '#shared/attention/item.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { DialogButton } from '../../components/dialog-button.tsx';
@@ -17,27 +17,27 @@ import { canPrintAgain, clearAfterEjection } from './alarm-answers.ts';
 import { OpenLink, CommandButton } from './buttons.tsx';
 import { allOf, usePlannedStart } from './direct-start.ts';
 
-type AlarmProps = Readonly<{ item: ItemOf<'alarm'> }>;
+type AlarmProps = Readonly<{ item: ItemOf<'alarm'>; print: PrintSummary }>;
 
 /** Every button names the print, so one that is out of date cannot affect the next. */
-export function AlarmAnswers({ item }: AlarmProps) {
+export function AlarmAnswers({ item, print }: AlarmProps) {
   const { t } = useTranslator();
   const reprints = useReplica(({ tables }) => {
-    const print = tables.prints.get(item.print.id);
-    return print !== undefined && canPrintAgain(tables, print);
+    const record = tables.prints.get(print.id);
+    return record !== undefined && canPrintAgain(tables, record);
   });
-  if (item.stage === 'finished') return <PartsAnswers item={item} />;
+  if (item.stage === 'finished') return <PartsAnswers item={item} print={print} />;
   return (
     <>
-      <DialogButton needs="print.fail" dialog={{ form: 'print.fail', id: item.print.id }}>
+      <DialogButton needs="print.fail" dialog={{ form: 'print.fail', id: print.id }}>
         {t(reprints ? 'alarms.stop' : 'alarms.onlyStop')}
       </DialogButton>
-      <AllIsWell item={item} />
+      <AllIsWell item={item} print={print} />
     </>
   );
 }
 
-function AllIsWell({ item: { print, subject, resumes } }: AlarmProps) {
+function AllIsWell({ item: { subject, resumes }, print }: AlarmProps) {
   const { t } = useTranslator();
   const client = useClients().printers;
   const runCommand = useRunCommand();
@@ -76,7 +76,7 @@ function AllIsWell({ item: { print, subject, resumes } }: AlarmProps) {
   );
 }
 
-function PartsAnswers({ item: { print, subject } }: AlarmProps) {
+function PartsAnswers({ item: { subject }, print }: AlarmProps) {
   const { t } = useTranslator();
   const { id } = print;
   // The dialog for clearing a plate is where single parts are rejected.

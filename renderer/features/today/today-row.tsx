@@ -64,7 +64,7 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
             <FileName file={name} />
           </a>{' '}
           {printer !== null && severity !== 'notice' && !done && <StoppedFor printer={printer} />}
-          {item.kind === 'alarm' && item.stage !== 'paused' && item.stage !== 'finished' && !done && (
+          {item.kind === 'alarm' && item.print && item.stage !== 'paused' && item.stage !== 'finished' && !done && (
             <AlarmAge print={item.print.id} />
           )}
         </p>

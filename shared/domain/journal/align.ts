@@ -57,7 +57,7 @@ export function isShown({ shown }: Connection, run: Result): boolean {
 const fileOf = ({ run, attempt }: Print) => run?.file ?? attempt?.fileName ?? null;
 const runIdOf = ({ run, attempt }: Print) => run?.runId ?? attempt?.runId ?? null;
 
-const mayBeRun = (print: Print, run: Identity) =>
+export const mayBeRun = (print: Print, run: Identity): boolean =>
   mayBeSameRun({ file: fileOf(print), runId: runIdOf(print) }, run);
 
 /**
