@@ -13,32 +13,23 @@ import {
 } from '#shared/contract/printer-status.ts';
 import { planAgenda } from '#shared/dispatch/simulation.ts';
 import { InternalCommand } from '#shared/domain/commands.ts';
-import { needsIdentifying } from '#shared/domain/printers/identity.ts';
 import { drain } from '#shared/domain/steps.ts';
 import { MANIFESTS } from '#shared/drivers/manifests.ts';
-import { ensure } from '../../../cluster/raft/testing/violation.ts';
 import { ShopClock } from '../../../node/clock/shop-clock.ts';
-import { dialPrinter } from '../../../printers/connection/dialer.ts';
 import { Dispatcher } from '../../../printers/dispatch/dispatcher.ts';
-import { type Driver, DriverError } from '../../../printers/drivers/driver.ts';
 import type { Contact } from '../../../printers/outbox/gap-watch.ts';
 import { Outbox, type OutboxEntry, type ShopAccess } from '../../../printers/outbox/outbox.ts';
 import { Observer } from '../../../printers/ownership/observer.ts';
 import { assignOwners, monitorDelay } from '../../../printers/ownership/ownership.ts';
 import { PowerLoop } from '../../../printers/power/power-loop.ts';
 import { PrintLoop } from '../../../printers/print-loop/print-loop.ts';
-import { toProblem } from '../../../printers/connection/supervisor.ts';
-import { type Operation, tellsUptime, type Wire } from '../../../printers/testing/memory-driver.ts';
-import type { Run } from '../../../printers/simulator/printer.ts';
 import { STALL_SAMPLE_MS, StallTimer } from '../../../printers/status/stall-timer.ts';
 import type { SimProcess } from '../workstation.ts';
 import { LIBRARY } from './catalogue.ts';
-import type { Floor } from './disturbances.ts';
 import { Gaps } from './gaps.ts';
+import { LATENCY_MS, type Link, type LinkEnvironment, Links } from './links.ts';
 import { type Machine, TIME_SCALE } from './machine.ts';
 import { plugClient } from './power.ts';
-import { type Intent, StartChecker } from './start-checker.ts';
-import { evidenceOf, type Fact } from './usage-evidence.ts';
 
 /** The moments in a print at which a fault can hit its owner. */
 export const STEPS = [
@@ -64,32 +55,20 @@ export type Computer = {
   host: PrinterHost | null;
 };
 
-export type HostEnvironment = Floor &
+export type HostEnvironment = LinkEnvironment &
   Readonly<{
     computer: (node: string) => Computer;
-    /** Called at each step, including those that are not in `STEPS`. */
-    onStep: (node: string, step: string, machine?: Machine) => void;
     /** Called for each command that has reached the log. */
     onEntry: (node: string, command: InternalCommand) => void;
-    onViolation: (cause: unknown) => void;
   }>;
 
 const EPOCH = Date.UTC(2027, 0, 4);
 const TICK_MS = 100;
-const LATENCY_MS = 10;
 /** A reading waits for its workstation's next heartbeat, so a checkpoint can overtake it. A busy computer sends few. */
 const HEARTBEAT_MS = 3_000 / TIME_SCALE;
 const UNREACHABLE: PrinterReport = { ...OFFLINE_REPORT, problem: { code: 'unreachable', detail: '' } };
 
-/** `report` is null until the dialer has accepted the machine. */
-type Session = { readonly machine: Machine; report: PrinterReport | null; close: () => void };
-type Held = {
-  readonly loop: PrintLoop;
-  readonly checkers: Map<Machine, StartChecker>;
-  session: Session | null;
-  power?: PowerLoop;
-  plug?: PlugReading | null;
-};
+type Held = Link & { power?: PowerLoop; plug?: PlugReading | null };
 
 export class PrinterHost {
   readonly clock: ShopClock;
@@ -105,10 +84,10 @@ export class PrinterHost {
   readonly #environment: HostEnvironment;
   readonly #access: ShopAccess;
   readonly #outbox: Outbox;
+  readonly #links: Links;
   /** By the machine whose record it is, which need not be the one that answers. */
   readonly #held = new Map<Machine, Held>();
   readonly #unattendedSince = new Map<Machine, number>();
-  readonly #revealing = new Set<Fact>();
   #isAssigning = false;
 
   constructor(self: string, process: SimProcess, environment: HostEnvironment) {
@@ -136,6 +115,7 @@ export class PrinterHost {
         return result;
       },
     };
+    this.#links = new Links({ self, process, access: this.#access, awake: () => this.#awake() }, environment);
     const write = async (entries: readonly OutboxEntry[]) => {
       await timeline.sleep(LATENCY_MS);
       await this.#awake();
@@ -313,13 +293,13 @@ export class PrinterHost {
       checkers: new Map(),
     };
     this.#held.set(record, held);
-    const machine = this.#environment.machines.find((candidate) => this.#reaches(candidate, record.id));
+    const machine = this.#environment.machines.find((candidate) => this.#links.reaches(candidate, record.id));
     if (held.session?.machine !== machine || machine === undefined) {
       held.session?.close();
       held.session = null;
       held.loop.disconnected({ code: 'unreachable', detail: '' });
     }
-    if (machine !== undefined && held.session === null) void this.#connect(record.id, machine, held);
+    if (machine !== undefined && held.session === null) void this.#links.connect(record.id, machine, held);
     if (held.session?.report && machine?.printer.powered) machine.observedAt = machine.printer.now;
     held.loop.wake();
     if (record.outlet !== null) (held.power ??= this.#createPowerLoop(record, held)).wake();
@@ -350,10 +330,6 @@ export class PrinterHost {
     });
   }
 
-  #reaches({ address, printer, cutOff }: Machine, id: string): boolean {
-    return address === id && printer.hasMains && !cutOff.has(this.#self);
-  }
-
   #createLoop({ id, build: { kind } }: Machine): PrintLoop {
     return new PrintLoop({
       ...this.#access,
@@ -370,211 +346,5 @@ export class PrinterHost {
       onUpload: () => undefined,
       onError: this.#environment.onViolation,
     });
-  }
-
-  /** Connects record `id` to the machine at its address. */
-  async #connect(id: string, machine: Machine, held: Held): Promise<void> {
-    const { timeline } = this.#environment;
-    const { printer, build } = machine;
-    const checker = held.checkers.get(machine) ?? new StartChecker(machine);
-    held.checkers.set(machine, checker);
-    const closing = new AbortController();
-    const session: Session = { machine, report: null, close: () => closing.abort() };
-    held.session = session;
-    const driver = this.#driver(id, machine, checker, closing.signal);
-    const manifest = MANIFESTS[build.kind];
-    const dial = dialPrinter(
-      {
-        shop: this.#access.shop,
-        drivers: new Map([[build.kind, { manifest, connect: () => Promise.resolve(driver) }]]),
-        readSecret: () => Promise.resolve(null),
-        loopbackOnly: false,
-      },
-      id,
-    );
-    const noop = () => undefined;
-    try {
-      await dial({ signal: closing.signal, onReport: noop, onAlive: noop, onLost: noop });
-    } catch (cause) {
-      held.session = null;
-      held.loop.disconnected(toProblem(cause));
-      return;
-    }
-    const currentReport = machine.connect();
-    let previous: PrinterReport | null = null;
-    const makeReport = (report = currentReport()) => {
-      const onArrival = checker.reported();
-      const facts = evidenceOf(machine).shownBy(report, previous);
-      previous = report;
-      return () => {
-        if (closing.signal.aborted) return;
-        session.report = report;
-        const fault = onArrival();
-        if (fault !== null) void this.#share(() => (fault.isShared = true));
-        this.#reveal(id, facts);
-        held.loop.report(report);
-      };
-    };
-    checker.connected();
-    makeReport()();
-    held.loop.connected(driver);
-    let last = '';
-    const unsubscribe = printer.subscribe((event) => {
-      if (
-        !printer.hasMains ||
-        (event === 'rebooted' && (build.kind === 'bambu' || !tellsUptime(build.kind)))
-      ) {
-        held.session = null;
-        session.close();
-        return this.#process.whenAwake(() => held.loop.disconnected({ code: 'unreachable', detail: '' }));
-      }
-      const report = currentReport();
-      const text = JSON.stringify([report, printer.firmwareStartedAt]);
-      if (text === last || !this.#reaches(machine, id)) return;
-      last = text;
-      const deliver = makeReport(report);
-      timeline.after(LATENCY_MS, () => this.#process.whenAwake(deliver));
-    });
-    closing.signal.addEventListener('abort', unsubscribe);
-    // A workstation may connect before it becomes the owner.
-    while (!closing.signal.aborted) {
-      const connection = this.#access.shop().printers.get(id)?.connection;
-      if (connection?.owner === this.#self && needsIdentifying(connection, driver.info, manifest.traits)) {
-        const { name, version, ...details } = driver.info;
-        const subject = { printer: id, generation: connection.generation, traits: manifest.traits };
-        await this.#access.submit({ type: 'printer.identify', ...subject, ...details }).catch(noop);
-      }
-      if (this.#access.shop().printers.get(id)?.connection?.identified !== false) return;
-      await timeline.sleep(5 * TICK_MS);
-      await this.#awake();
-    }
-  }
-
-  /** What the owner of record `id` is shown becomes evident, if it is still the owner once it could pass that on. */
-  #reveal(id: string, facts: readonly Fact[]): void {
-    const generation = () => {
-      const connection = this.#access.shop().printers.get(id)?.connection;
-      return connection?.owner === this.#self ? connection.generation : NaN;
-    };
-    const before = generation();
-    const fresh = facts.filter((fact) => !this.#revealing.has(fact));
-    if (Number.isNaN(before) || fresh.length === 0) return;
-    for (const fact of fresh) this.#revealing.add(fact);
-    void this.#share(() => {
-      for (const fact of fresh) fact.isEvident ||= generation() === before;
-    }).then(() => fresh.forEach((fact) => this.#revealing.delete(fact)));
-  }
-
-  /** What this workstation has seen counts against all once it has had the time and a majority to pass it on. */
-  async #share(onShared: () => void): Promise<void> {
-    try {
-      for (let round = 0; round < 3; round++) {
-        await this.#environment.timeline.sleep(2 * TICK_MS);
-        await this.#access.barrier();
-      }
-      onShared();
-    } catch {
-      // It stays in this workstation's outbox.
-    }
-  }
-
-  /** The machine's driver, with `checker` looking on. */
-  #driver(id: string, machine: Machine, checker: StartChecker, closed: AbortSignal): Driver {
-    const { random, count, onViolation, hasFaults } = this.#environment;
-    const { printer } = machine;
-    let intent: Intent = { job: '', plateIndex: 0, isAutomatic: false };
-    function judge() {
-      if (printer.run === null) return;
-      count(
-        intent.isAutomatic ? 'automatic prints' : 'prints by hand',
-        `${printer.run.file.name} on ${machine.id}`,
-      );
-      if (intent.isAutomatic) count(`automatic ${machine.build.kind} prints`);
-      if (printer.run.program.steps.some(({ tool }) => tool > 0)) count('prints with two tools');
-      try {
-        const isProven = printer.history.some(
-          ({ id, state }) => state === 'done' && !machine.panelRuns.has(id),
-        );
-        const mayBeAutomatic = isProven || !MANIFESTS[machine.build.kind].traits.experimental;
-        ensure(
-          mayBeAutomatic || !intent.isAutomatic,
-          () => `automatic start before a success on ${machine.id}`,
-        );
-        for (const wrong of checker.judge(printer.run, id, intent)) count(`unknowable: ${wrong}`);
-        const isShown = (run: Run) => evidenceOf(machine).hiddenChange(run) === undefined;
-        for (const event of machine.ejector.judge(printer.run, intent.isAutomatic, checker.lapsedAt, isShown))
-          count(event);
-      } catch (cause) {
-        onViolation(cause);
-      }
-    }
-    const wire: Wire = (operation, perform) =>
-      this.#request(machine, operation, () => {
-        // A request that was already on its way still arrives, unless the printer has gone.
-        if (!this.#reaches(machine, id) || (closed.aborted && printer.bootedAt > connectedAt))
-          throw new DriverError('timeout');
-        if (operation === 'status') checker.read();
-        const before = printer.history.length;
-        const answer = perform();
-        if (operation === 'upload') checker.uploaded();
-        if (printer.history.length > before) judge();
-        return answer;
-      });
-    const connectedAt = printer.now - 1;
-    const driver = machine.driver(
-      wire,
-      () => this.#process.now() * TIME_SCALE,
-      () => hasFaults && random.chance(0.03),
-    );
-    const listRuns = driver.listRuns?.bind(driver);
-    return {
-      ...driver,
-      ...(listRuns && {
-        listRuns: async (limit) => {
-          const entries = await listRuns(limit);
-          if (id === machine.id)
-            this.#reveal(
-              id,
-              entries.flatMap(({ file }) => evidenceOf(machine).listed(file)),
-            );
-          return entries;
-        },
-      }),
-      start: (request) => {
-        const { printers, prints, jobs } = this.#access.shop();
-        const print = prints.get(printers.get(id)?.print);
-        if (print && print.fileId !== jobs.get(print.job)?.figures.fileId) count('starts of another plate');
-        intent = {
-          job: print?.job ?? '',
-          plateIndex: request.plateIndex,
-          isAutomatic: Boolean(print?.decision),
-        };
-        return driver.start(request);
-      },
-    };
-  }
-
-  /** A process that freezes here sends its request on waking, however late that is. */
-  async #request<T>(machine: Machine, operation: Operation, perform: () => T): Promise<T> {
-    const { timeline, random, onStep, hasFaults } = this.#environment;
-    const mayGetLost = () => {
-      if (machine.cutOff.has(this.#self) || (hasFaults && random.chance(0.01)))
-        throw new DriverError('timeout');
-    };
-    onStep(this.#self, `before ${operation}`, machine);
-    await this.#awake();
-    await timeline.sleep(operation === 'upload' ? random.pick([50, 200, 600]) : LATENCY_MS);
-    // Unlike a short request, an upload gets no further without its process.
-    if (operation === 'upload') await this.#awake();
-    try {
-      mayGetLost();
-      const answer = perform();
-      onStep(this.#self, `after ${operation}`, machine);
-      mayGetLost();
-      return answer;
-    } finally {
-      await timeline.sleep(LATENCY_MS);
-      await this.#awake();
-    }
   }
 }
