@@ -1,6 +1,4 @@
 /** A simulated Moonraker, with the quirks of the recorded one. */
-import { createHash } from 'node:crypto';
-import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { z } from 'zod';
@@ -14,12 +12,12 @@ import {
   type ServerOptions,
   createHttpServer,
   listen,
-  readUpload,
-  storeUpload,
 } from '../../../simulator/server.ts';
+import { ApiError } from './api-error.ts';
 import { SimulatedEquipment } from './changers/equipment.ts';
 import { commandObjects, type Macros, runKlipperCommand, usualMacros } from './commands.ts';
 import { SimulatedConsole } from './console.ts';
+import { SimulatedFiles } from './files.ts';
 import {
   type Objects,
   type Outage,
@@ -30,7 +28,6 @@ import {
   klipperState,
   lastCounted,
 } from './klipper.ts';
-import { metadataOf, thumbnailsOf } from './metadata.ts';
 import { NO_RHYTHM, type Rhythm, startRhythm } from './rhythm.ts';
 
 export interface MoonrakerServer extends PrinterServer {
@@ -113,15 +110,6 @@ const UNKNOWN_HOST: HttpReply = {
   },
 };
 
-class ApiError extends Error {
-  readonly code: number;
-
-  constructor(code: number, message: string) {
-    super(message);
-    this.code = code;
-  }
-}
-
 class Moonraker {
   readonly equipment: SimulatedEquipment;
   readonly console: SimulatedConsole;
@@ -130,6 +118,7 @@ class Moonraker {
   readonly settings: MoonrakerServer['settings'] = { cancelsOnError: false, damage: null };
   readonly #printer: SimulatedPrinter;
   readonly #options: ServerOptions;
+  readonly #files: SimulatedFiles;
   readonly #clients = new Map<WebSocket, Client>();
   #klipperRuns = true;
   #discarding = false;
@@ -146,6 +135,12 @@ class Moonraker {
         : startRhythm((statistics) => this.#notify('notify_proc_stat_update', [statistics]));
     this.equipment = new SimulatedEquipment(printer, options.changer);
     this.console = new SimulatedConsole(printer, (line) => this.#notify('notify_gcode_response', [line]));
+    this.#files = new SimulatedFiles(printer, {
+      damage: (content) => this.settings.damage?.(content) ?? content,
+      klipperRuns: () => this.#klipperRuns,
+      onChange: (action, path) =>
+        this.#notify('notify_filelist_changed', [{ action, item: { path, root: 'gcodes' } }]),
+    });
     printer.firmware = {
       run: (_, line) =>
         this.equipment.run(line) ? undefined : runKlipperCommand(printer, this.macros, line),
@@ -174,9 +169,9 @@ class Moonraker {
     if (secret === '' && !this.#isOwnHost(call.url.hostname)) return UNKNOWN_HOST;
     try {
       if (secret !== '' && call.headers['x-api-key'] !== secret) throw new ApiError(401, 'Unauthorized');
-      if (pathname === '/server/files/upload') return { status: 201, body: await this.#upload(call) };
+      if (pathname === '/server/files/upload') return { status: 201, body: await this.#files.upload(call) };
       if (['GET', 'HEAD'].includes(call.method) && pathname.startsWith(FILES)) {
-        const body = this.#read(decodeURIComponent(pathname.slice(FILES.length)));
+        const body = this.#files.read(decodeURIComponent(pathname.slice(FILES.length)));
         const headers = { 'content-type': 'application/octet-stream', 'content-length': String(body.length) };
         return { status: 200, headers, body };
       }
@@ -189,7 +184,7 @@ class Moonraker {
       );
       const result =
         call.method === 'DELETE' && pathname.startsWith(FILES)
-          ? this.#remove(decodeURIComponent(pathname.slice(FILES.length)))
+          ? this.#files.remove(decodeURIComponent(pathname.slice(FILES.length)))
           : await this.#invoke(
               pathname.slice(1).replaceAll('/', '.'),
               Params.parse({ ...Object.fromEntries(searchParams), objects, ...json }),
@@ -360,23 +355,10 @@ class Moonraker {
         const runs = printer.history.toReversed().slice(start, limit > 0 ? start + limit : undefined);
         return { count: runs.length, jobs: runs.map((run) => historyJob(printer, run)) };
       }
-      case 'server.files.metadata': {
-        const file = printer.files.get(filename);
-        if (file === undefined) throw new ApiError(404, 'Not Found');
-        return metadataOf(file);
-      }
-      case 'server.files.directory': {
-        const { freeBytes: free, settings } = printer;
-        const files = [...printer.files.values()].map(({ name, sizeBytes }) => ({
-          filename: name,
-          size: sizeBytes,
-        }));
-        return {
-          dirs: [],
-          files,
-          disk_usage: { total: settings.capacityBytes, used: settings.capacityBytes - free, free },
-        };
-      }
+      case 'server.files.metadata':
+        return this.#files.metadata(filename);
+      case 'server.files.directory':
+        return this.#files.directory();
       case 'server.gcode_store':
         return { gcode_store: this.console.lines };
       case 'machine.device_power.devices':
@@ -482,50 +464,6 @@ class Moonraker {
         : object;
     }
     return { eventtime: (this.#printer.now - this.#printer.bootedAt + 1) / 1000, status };
-  }
-
-  async #upload(call: HttpCall) {
-    const { name, content, fields } = await readUpload(call);
-    const { checksum, path: folder, print } = fields;
-    if (checksum !== undefined && checksum !== createHash('sha256').update(content).digest('hex')) {
-      throw new ApiError(422, 'Unprocessable Entity');
-    }
-    const path = folder ? `${folder}/${name}` : name;
-    const stored = this.settings.damage?.(content) ?? content;
-    const result = storeUpload(this.#printer, path, stored);
-    if (result === 'inUse') throw new ApiError(403, 'Forbidden');
-    if (result === 'storageFull') throw new ApiError(500, '[Errno 28] No space left on device');
-    this.#notify('notify_filelist_changed', [{ action: 'create_file', item: { path, root: 'gcodes' } }]);
-    return {
-      action: 'create_file',
-      item: {
-        modified: this.#printer.now / 1000,
-        size: stored.length,
-        permissions: 'rw',
-        path,
-        root: 'gcodes',
-      },
-      print_started: print === 'true' && this.#klipperRuns && this.#printer.start(path) === 'started',
-      print_queued: false,
-    };
-  }
-
-  #read(path: string): Buffer {
-    const { files } = this.#printer;
-    const content = files.get(path)?.content;
-    if (content) return content;
-    for (const file of path.includes('.thumbs/') ? files.values() : [])
-      for (const picture of thumbnailsOf(file))
-        if (posix.join(posix.dirname(file.name), picture.relative_path) === path) return picture.content;
-    throw new ApiError(404, 'Not Found');
-  }
-
-  #remove(path: string) {
-    const result = this.#printer.remove(path);
-    if (result === 'inUse') throw new ApiError(403, 'Forbidden');
-    if (result === 'fileMissing') throw new ApiError(400, `Invalid file path: gcodes/${path}`);
-    this.#notify('notify_filelist_changed', [{ action: 'delete_file', item: { path, root: 'gcodes' } }]);
-    return { action: 'delete_file', item: { modified: 0, size: 0, permissions: '', path, root: 'gcodes' } };
   }
 }
 
