@@ -3,7 +3,7 @@ import { latchingFaults } from '#shared/domain/machines/status.ts';
 import type { DriverKind } from '#shared/drivers/manifests.ts';
 import { faultsOf } from '../drivers/bambu/faults.ts';
 import { DRIVERS } from '../drivers/drivers.ts';
-import { openDriver } from '../drivers/testing/contract.ts';
+import { openDriver } from '../drivers/testing/open-driver.ts';
 import { RestartDetector } from './restarts.ts';
 import { startSimulatedPrinter } from '../simulator/simulated-printers.ts';
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { DRIVER_KINDS, type DriverKind } from '#shared/drivers/manifests.ts';
 import { readJson } from '../../platform/json.ts';
-import { eventually } from '../drivers/testing/contract.ts';
+import { eventually } from '../drivers/testing/open-driver.ts';
 import type { Traffic } from '../drivers/traffic.ts';
 import { connectRecorder } from './testing/record.ts';
 

@@ -8,7 +8,7 @@ import { printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture
 import { type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import { type Driver, DriverError, type StartRequest } from '../drivers/driver.ts';
 import { DRIVERS } from '../drivers/drivers.ts';
-import { eventually } from '../drivers/testing/contract.ts';
+import { eventually } from '../drivers/testing/open-driver.ts';
 import { startFaultyLink } from '../drivers/testing/faulty-link.ts';
 import { Outbox } from '../outbox/outbox.ts';
 import { PrintLoop } from '../print-loop/print-loop.ts';

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { connectPrusaLink } from '../../printers/drivers/prusalink/prusalink.ts';
-import { openDriver, problemOf, testUpload } from '../../printers/drivers/testing/contract.ts';
+import { openDriver, problemOf, testUpload } from '../../printers/drivers/testing/open-driver.ts';
 import { startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
 import { lacksServer, startRealServer } from '../support/real-server.ts';
 

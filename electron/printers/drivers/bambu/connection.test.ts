@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { servePrinter } from '../../simulator/simulated-printers.ts';
-import { openDriver, testUpload } from '../testing/contract.ts';
+import { openDriver, testUpload } from '../testing/open-driver.ts';
 import { connectBambu } from './bambu.ts';
 import { serveBambu } from './simulator/bambu.ts';
 

@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { servePrinter } from '../../simulator/simulated-printers.ts';
 import type { StartRequest } from '../driver.ts';
-import { openDriver } from '../testing/contract.ts';
+import { openDriver } from '../testing/open-driver.ts';
 import { connectBambu } from './bambu.ts';
 import { nozzlesOf } from './machine.ts';
 import { Message } from './messages.ts';

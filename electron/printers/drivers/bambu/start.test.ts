@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { StartChoices } from '#shared/drivers/start-options.ts';
 import { servePrinter } from '../../simulator/simulated-printers.ts';
-import { openDriver } from '../testing/contract.ts';
+import { openDriver } from '../testing/open-driver.ts';
 import { connectBambu } from './bambu.ts';
 import { serveBambu } from './simulator/bambu.ts';
 import { projectFile } from './start.ts';

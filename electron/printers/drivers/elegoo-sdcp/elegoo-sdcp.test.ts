@@ -11,7 +11,7 @@ import { elegooSdcp } from '#shared/drivers/elegoo-sdcp.ts';
 import { newSpool, SimulatedPrinter } from '../../simulator/printer.ts';
 import type { SimulationOptions } from '../../simulator/simulated-printers.ts';
 import type { ConnectOptions, Driver } from '../driver.ts';
-import { eventually, openDriver, problemOf, testUpload } from '../testing/contract.ts';
+import { eventually, openDriver, problemOf, testUpload } from '../testing/open-driver.ts';
 import { serveElegooSdcp } from './simulator/elegoo-sdcp.ts';
 import { connectAtOnce, simulate } from './testing/simulate.ts';
 

@@ -3,7 +3,7 @@ import { flashforge } from '#shared/drivers/flashforge.ts';
 import { type Run, trackRun } from '../../print-loop/runs.ts';
 import { newSpool } from '../../simulator/printer.ts';
 import { DriverError } from '../driver.ts';
-import { eventually, openDriver, problemOf } from '../testing/contract.ts';
+import { eventually, openDriver, problemOf } from '../testing/open-driver.ts';
 import { connectFlashForge } from './flashforge.ts';
 import { connected, loadedStation, uploadOf } from './testing/session.ts';
 

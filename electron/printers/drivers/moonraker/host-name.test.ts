@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { connectMoonrakerPower } from '../../power/plugs/moonraker.ts';
 import { servePrinter } from '../../simulator/simulated-printers.ts';
-import { openDriver, testUpload } from '../testing/contract.ts';
+import { openDriver, testUpload } from '../testing/open-driver.ts';
 import { connectMoonraker } from './moonraker.ts';
 import { serveMoonraker } from './simulator/moonraker.ts';
 

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { expect, it, onTestFinished } from 'vitest';
 import { servePrinter } from '../../simulator/simulated-printers.ts';
-import { openDriver, problemOf, testUpload } from '../testing/contract.ts';
+import { openDriver, problemOf, testUpload } from '../testing/open-driver.ts';
 import { connectMoonraker } from './moonraker.ts';
 import { serveMoonraker } from './simulator/moonraker.ts';
 

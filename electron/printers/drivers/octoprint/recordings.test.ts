@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
-import { problemOf, testUpload } from '../testing/contract.ts';
+import { problemOf, testUpload } from '../testing/open-driver.ts';
 import { connectToPlayback } from '../testing/playback.ts';
 import { readRecording } from '../testing/recordings.ts';
 import { Push } from './messages.ts';

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { storeUpload } from '../../simulator/server.ts';
 import { servePrinter } from '../../simulator/simulated-printers.ts';
-import { openDriver } from '../testing/contract.ts';
+import { openDriver } from '../testing/open-driver.ts';
 import { Job } from './messages.ts';
 import { connectOctoPrint } from './octoprint.ts';
 import { serveOctoPrint } from './simulator/octoprint.ts';

@@ -3,7 +3,7 @@ import { expect, onTestFinished } from 'vitest';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import { DRIVERS } from '../../drivers/drivers.ts';
-import { eventually, testUpload } from '../../drivers/testing/contract.ts';
+import { eventually, testUpload } from '../../drivers/testing/open-driver.ts';
 import type { Traffic } from '../../drivers/traffic.ts';
 import { type SimulationOptions, startSimulatedPrinter } from '../../simulator/simulated-printers.ts';
 import { Recorder } from '../recorder.ts';

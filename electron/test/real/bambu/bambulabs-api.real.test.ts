@@ -9,7 +9,7 @@ import { MqttClient } from 'mqtt';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { connectBambu } from '../../../printers/drivers/bambu/bambu.ts';
 import { serveBambu } from '../../../printers/drivers/bambu/simulator/bambu.ts';
-import { eventually, openDriver } from '../../../printers/drivers/testing/contract.ts';
+import { eventually, openDriver } from '../../../printers/drivers/testing/open-driver.ts';
 import { cameraPicture } from '../../../printers/simulator/camera.ts';
 import { newSpool, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 import { type RunningPrinter, servePrinter } from '../../../printers/simulator/simulated-printers.ts';

@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { connectCreality } from '../../../printers/drivers/creality/creality.ts';
 import { serveCreality } from '../../../printers/drivers/creality/simulator/creality.ts';
-import { openDriver, testUpload } from '../../../printers/drivers/testing/contract.ts';
+import { openDriver, testUpload } from '../../../printers/drivers/testing/open-driver.ts';
 import { servePrinter } from '../../../printers/simulator/simulated-printers.ts';
 import { installPython } from '../python.ts';
 

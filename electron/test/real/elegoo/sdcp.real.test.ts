@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { connectAtOnce, simulate } from '../../../printers/drivers/elegoo-sdcp/testing/simulate.ts';
-import { openDriver } from '../../../printers/drivers/testing/contract.ts';
+import { openDriver } from '../../../printers/drivers/testing/open-driver.ts';
 import { cameraPicture } from '../../../printers/simulator/camera.ts';
 import { SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 import { createTempDir } from '../../support/fixtures.ts';

@@ -14,7 +14,7 @@ import {
   TWO_TOOLS,
   uploadOf,
 } from '../../../printers/drivers/flashforge/testing/session.ts';
-import { openDriver } from '../../../printers/drivers/testing/contract.ts';
+import { openDriver } from '../../../printers/drivers/testing/open-driver.ts';
 import type { RunningPrinter } from '../../../printers/simulator/simulated-printers.ts';
 import { createTempDir } from '../../support/fixtures.ts';
 import { installNpm } from '../npm.ts';

@@ -5,12 +5,12 @@ import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { connectMoonraker } from '../../../printers/drivers/moonraker/moonraker.ts';
 import {
-  describePrinterContract,
   eventually,
   openDriver,
   problemOf,
   testUpload,
-} from '../../../printers/drivers/testing/contract.ts';
+} from '../../../printers/drivers/testing/open-driver.ts';
+import { describePrinterContract } from '../../../printers/drivers/testing/printer-contract.ts';
 import { KLIPPER_SNIPPET, printFiveCopies, stopForFailedEjection } from '../../support/night.ts';
 import { openPrinterShop } from '../../support/printer-shop.ts';
 import { until } from '../../support/until.ts';

@@ -4,7 +4,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { z } from 'zod';
 import { RECORDS } from '#shared/contract/v2.ts';
 import { connectMoonraker } from '../../../printers/drivers/moonraker/moonraker.ts';
-import { eventually, openDriver } from '../../../printers/drivers/testing/contract.ts';
+import { eventually, openDriver } from '../../../printers/drivers/testing/open-driver.ts';
 import { openPrinterShop, PATIENT, SPOOL_MG } from '../../support/printer-shop.ts';
 import { until } from '../../support/until.ts';
 import { managePrograms } from '../program.ts';

@@ -3,12 +3,12 @@ import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { connectOctoPrint } from '../../../printers/drivers/octoprint/octoprint.ts';
 import {
-  describePrinterContract,
   eventually,
   openDriver,
   problemOf,
   testUpload,
-} from '../../../printers/drivers/testing/contract.ts';
+} from '../../../printers/drivers/testing/open-driver.ts';
+import { describePrinterContract } from '../../../printers/drivers/testing/printer-contract.ts';
 import { MARLIN_SNIPPET, printFiveCopies } from '../../support/night.ts';
 import { until } from '../../support/until.ts';
 import { printWithFailover } from '../failover.ts';

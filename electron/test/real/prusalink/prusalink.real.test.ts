@@ -5,12 +5,12 @@ import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { connectPrusaLink } from '../../../printers/drivers/prusalink/prusalink.ts';
 import { DESCRIPTION, PICTURE, SLICED } from '../../../printers/drivers/prusalink/testing/sliced.ts';
 import {
-  describePrinterContract,
   eventually,
   openDriver,
   problemOf,
   testUpload,
-} from '../../../printers/drivers/testing/contract.ts';
+} from '../../../printers/drivers/testing/open-driver.ts';
+import { describePrinterContract } from '../../../printers/drivers/testing/printer-contract.ts';
 import { printWithFailover } from '../failover.ts';
 import { managePrograms } from '../program.ts';
 import { startPrusaLink } from './prusalink.ts';

@@ -7,7 +7,7 @@ import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { connectPrusaLink } from '../../../printers/drivers/prusalink/prusalink.ts';
 import { servePrusaLink } from '../../../printers/drivers/prusalink/simulator/prusalink.ts';
-import { openDriver } from '../../../printers/drivers/testing/contract.ts';
+import { openDriver } from '../../../printers/drivers/testing/open-driver.ts';
 import { servePrinter } from '../../../printers/simulator/simulated-printers.ts';
 import { installPython } from '../python.ts';
 

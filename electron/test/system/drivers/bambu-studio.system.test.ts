@@ -5,7 +5,7 @@ import { newSpool, SimulatedPrinter } from '../../../printers/simulator/printer.
 import { storeUpload } from '../../../printers/simulator/server.ts';
 import { servePrinter } from '../../../printers/simulator/simulated-printers.ts';
 import type { ConnectOptions, Driver } from '../../../printers/drivers/driver.ts';
-import { openDriver, problemOf, testUpload } from '../../../printers/drivers/testing/contract.ts';
+import { openDriver, problemOf, testUpload } from '../../../printers/drivers/testing/open-driver.ts';
 import { connectBambu } from '../../../printers/drivers/bambu/bambu.ts';
 import { placesOf } from '../../../printers/drivers/bambu/locate.ts';
 import { serveBambu } from '../../../printers/drivers/bambu/simulator/bambu.ts';

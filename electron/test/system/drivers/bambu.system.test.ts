@@ -4,13 +4,13 @@ import { serveBambu } from '../../../printers/drivers/bambu/simulator/bambu.ts';
 import { Firmware } from '../../../printers/drivers/bambu/simulator/firmware.ts';
 import { newSpool, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 import { servePrinter, type SimulationOptions } from '../../../printers/simulator/simulated-printers.ts';
+import { describeDriverContract } from '../../../printers/drivers/testing/contract.ts';
 import {
-  describeDriverContract,
   eventually,
   openDriver,
   problemOf,
   testUpload,
-} from '../../../printers/drivers/testing/contract.ts';
+} from '../../../printers/drivers/testing/open-driver.ts';
 import { readRecording } from '../../../printers/drivers/testing/recordings.ts';
 import { connectBambu } from '../../../printers/drivers/bambu/bambu.ts';
 import { Message } from '../../../printers/drivers/bambu/messages.ts';

@@ -3,7 +3,12 @@ import type { Capability, Manifest } from '#shared/drivers/manifest.ts';
 import { DRIVER_KINDS, MANIFESTS } from '#shared/drivers/manifests.ts';
 import { startSimulatedPrinter } from '../../../printers/simulator/simulated-printers.ts';
 import { DRIVERS } from '../../../printers/drivers/drivers.ts';
-import { eventually, openDriver, problemOf, testUpload } from '../../../printers/drivers/testing/contract.ts';
+import {
+  eventually,
+  openDriver,
+  problemOf,
+  testUpload,
+} from '../../../printers/drivers/testing/open-driver.ts';
 
 it.each(DRIVER_KINDS)('%s lacks exactly what its manifest says', async (kind) => {
   const { traits, lacks = [] }: Manifest = MANIFESTS[kind];

@@ -12,7 +12,7 @@ import {
 import { DRIVERS } from '../../../printers/drivers/drivers.ts';
 import { findFittings } from '../../../printers/drivers/moonraker/fittings.ts';
 import { excludeCommand } from '../../../printers/drivers/moonraker/objects.ts';
-import { eventually, openDriver } from '../../../printers/drivers/testing/contract.ts';
+import { eventually, openDriver } from '../../../printers/drivers/testing/open-driver.ts';
 
 /** Only the Pi has a camera, and controls. */
 const PI = { camera: () => new Uint8Array() };

@@ -7,13 +7,13 @@ import { discoverSimulator } from '../../../printers/discovery/testing/discover.
 import { newSpool, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 import { type SimulationOptions, servePrinter } from '../../../printers/simulator/simulated-printers.ts';
 import type { Driver } from '../../../printers/drivers/driver.ts';
+import { describeDriverContract } from '../../../printers/drivers/testing/contract.ts';
 import {
-  describeDriverContract,
   eventually,
   openDriver,
   problemOf,
   testUpload,
-} from '../../../printers/drivers/testing/contract.ts';
+} from '../../../printers/drivers/testing/open-driver.ts';
 import { connectCreality } from '../../../printers/drivers/creality/creality.ts';
 import { serveCreality } from '../../../printers/drivers/creality/simulator/creality.ts';
 

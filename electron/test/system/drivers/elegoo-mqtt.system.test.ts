@@ -5,7 +5,12 @@ import { discoverSimulator } from '../../../printers/discovery/testing/discover.
 import { newSpool, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 import { servePrinter } from '../../../printers/simulator/simulated-printers.ts';
 import { type ConnectOptions, DriverError } from '../../../printers/drivers/driver.ts';
-import { eventually, openDriver, problemOf, testUpload } from '../../../printers/drivers/testing/contract.ts';
+import {
+  eventually,
+  openDriver,
+  problemOf,
+  testUpload,
+} from '../../../printers/drivers/testing/open-driver.ts';
 import { startFaultyLink } from '../../../printers/drivers/testing/faulty-link.ts';
 import { sha1 } from '../../../printers/drivers/testing/test-printer.ts';
 import { connectElegooMqtt } from '../../../printers/drivers/elegoo-mqtt/elegoo-mqtt.ts';

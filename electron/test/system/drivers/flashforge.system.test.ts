@@ -4,13 +4,13 @@ import { readHttpCamera } from '../../../printers/cameras/http-camera.ts';
 import { discoverSimulator } from '../../../printers/discovery/testing/discover.ts';
 import { cameraPicture } from '../../../printers/simulator/camera.ts';
 import { SimulatedPrinter } from '../../../printers/simulator/printer.ts';
+import { describeDriverContract } from '../../../printers/drivers/testing/contract.ts';
 import {
-  describeDriverContract,
   eventually,
   openDriver,
   problemOf,
   testUpload,
-} from '../../../printers/drivers/testing/contract.ts';
+} from '../../../printers/drivers/testing/open-driver.ts';
 import { readAnnouncement } from '../../../printers/drivers/flashforge/discovery.ts';
 import { connectFlashForge } from '../../../printers/drivers/flashforge/flashforge.ts';
 import { connected, serveStrictly, simulate } from '../../../printers/drivers/flashforge/testing/session.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { newSpool, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 import { servePrinter } from '../../../printers/simulator/simulated-printers.ts';
-import { openDriver, problemOf } from '../../../printers/drivers/testing/contract.ts';
+import { openDriver, problemOf } from '../../../printers/drivers/testing/open-driver.ts';
 import { connectMoonraker } from '../../../printers/drivers/moonraker/moonraker.ts';
 import { serveMoonraker } from '../../../printers/drivers/moonraker/simulator/moonraker.ts';
 

@@ -3,7 +3,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import type { ConnectOptions } from '../../../printers/drivers/driver.ts';
 import { connectMoonraker } from '../../../printers/drivers/moonraker/moonraker.ts';
 import { serveMoonraker } from '../../../printers/drivers/moonraker/simulator/moonraker.ts';
-import { eventually, openDriver } from '../../../printers/drivers/testing/contract.ts';
+import { eventually, openDriver } from '../../../printers/drivers/testing/open-driver.ts';
 import { startFaultyLink } from '../../../printers/drivers/testing/faulty-link.ts';
 import { servePrinter } from '../../../printers/simulator/simulated-printers.ts';
 

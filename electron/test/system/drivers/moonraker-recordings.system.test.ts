@@ -7,7 +7,7 @@ import { WebSocketServer } from 'ws';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { createHttpServer } from '../../../printers/simulator/server.ts';
 import type { ConnectOptions, Driver } from '../../../printers/drivers/driver.ts';
-import { openDriver, problemOf, testUpload } from '../../../printers/drivers/testing/contract.ts';
+import { openDriver, problemOf, testUpload } from '../../../printers/drivers/testing/open-driver.ts';
 import { type RecordedLine, readRecording } from '../../../printers/drivers/testing/recordings.ts';
 import type { RawStatus } from '../../../printers/drivers/moonraker/messages.ts';
 import { connectMoonraker } from '../../../printers/drivers/moonraker/moonraker.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { newSpool, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 import { storeUpload } from '../../../printers/simulator/server.ts';
 import { servePrinter } from '../../../printers/simulator/simulated-printers.ts';
-import { openDriver } from '../../../printers/drivers/testing/contract.ts';
+import { openDriver } from '../../../printers/drivers/testing/open-driver.ts';
 import { filamentsOf } from '../../../printers/drivers/moonraker/files.ts';
 import { FileMetadata } from '../../../printers/drivers/moonraker/messages.ts';
 import { connectMoonraker } from '../../../printers/drivers/moonraker/moonraker.ts';

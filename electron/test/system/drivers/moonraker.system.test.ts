@@ -3,12 +3,8 @@ import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { serveMoonraker } from '../../../printers/drivers/moonraker/simulator/moonraker.ts';
 import { newSpool } from '../../../printers/simulator/printer.ts';
 import { type SimulationOptions, servePrinter } from '../../../printers/simulator/simulated-printers.ts';
-import {
-  describeDriverContract,
-  openDriver,
-  problemOf,
-  testUpload,
-} from '../../../printers/drivers/testing/contract.ts';
+import { describeDriverContract } from '../../../printers/drivers/testing/contract.ts';
+import { openDriver, problemOf, testUpload } from '../../../printers/drivers/testing/open-driver.ts';
 import { cameraOf, connectMoonraker } from '../../../printers/drivers/moonraker/moonraker.ts';
 
 describeDriverContract('Moonraker', {

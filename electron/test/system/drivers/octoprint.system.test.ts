@@ -6,12 +6,8 @@ import {
   serveOctoPrint,
 } from '../../../printers/drivers/octoprint/simulator/octoprint.ts';
 import { servePrinter } from '../../../printers/simulator/simulated-printers.ts';
-import {
-  describeDriverContract,
-  openDriver,
-  problemOf,
-  testUpload,
-} from '../../../printers/drivers/testing/contract.ts';
+import { describeDriverContract } from '../../../printers/drivers/testing/contract.ts';
+import { openDriver, problemOf, testUpload } from '../../../printers/drivers/testing/open-driver.ts';
 import { cameraOf, connectOctoPrint } from '../../../printers/drivers/octoprint/octoprint.ts';
 
 const subject = {

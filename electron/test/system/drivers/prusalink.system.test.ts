@@ -9,13 +9,13 @@ import {
 } from '../../../printers/drivers/prusalink/simulator/prusalink.ts';
 import { type Serve, storeUpload } from '../../../printers/simulator/server.ts';
 import { servePrinter } from '../../../printers/simulator/simulated-printers.ts';
+import { describeDriverContract } from '../../../printers/drivers/testing/contract.ts';
 import {
-  describeDriverContract,
   eventually,
   openDriver,
   problemOf,
   testUpload,
-} from '../../../printers/drivers/testing/contract.ts';
+} from '../../../printers/drivers/testing/open-driver.ts';
 import { connectToPlayback } from '../../../printers/drivers/testing/playback.ts';
 import { readRecording } from '../../../printers/drivers/testing/recordings.ts';
 import type { ConnectOptions, Driver } from '../../../printers/drivers/driver.ts';

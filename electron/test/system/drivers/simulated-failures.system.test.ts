@@ -4,7 +4,12 @@ import { zipSync } from 'fflate';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import { DRIVERS } from '../../../printers/drivers/drivers.ts';
-import { eventually, openDriver, problemOf, testUpload } from '../../../printers/drivers/testing/contract.ts';
+import {
+  eventually,
+  openDriver,
+  problemOf,
+  testUpload,
+} from '../../../printers/drivers/testing/open-driver.ts';
 import { performAction } from '../../../printers/simulator/actions.ts';
 import { newSpool, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 import {

@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { newSpool, SimulatedPrinter } from '../../../simulator/printer.ts';
 import { servePrinter } from '../../../simulator/simulated-printers.ts';
-import { eventually } from '../../testing/contract.ts';
+import { eventually } from '../../testing/open-driver.ts';
 import { readRecording } from '../../testing/recordings.ts';
 import { serveCreality } from './creality.ts';
 import { needsExternalFixtures } from '../../../../test/support/external-fixtures.ts';

@@ -4,7 +4,7 @@ import { expect, onTestFinished } from 'vitest';
 import { newSpool, SimulatedPrinter } from '../../../simulator/printer.ts';
 import { servePrinter, type SimulationOptions } from '../../../simulator/simulated-printers.ts';
 import type { ConnectOptions, StartRequest } from '../../driver.ts';
-import { openDriver, testUpload } from '../../testing/contract.ts';
+import { openDriver, testUpload } from '../../testing/open-driver.ts';
 import { connectFlashForge } from '../flashforge.ts';
 import { type FlashForgeOptions, serveFlashForge } from '../simulator/flashforge.ts';
 

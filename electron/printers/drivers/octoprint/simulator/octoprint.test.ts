@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
-import { eventually } from '../../testing/contract.ts';
+import { eventually } from '../../testing/open-driver.ts';
 import { type RecordedLine, readRecording } from '../../testing/recordings.ts';
 import { servePrinter } from '../../../simulator/simulated-printers.ts';
 import { expectRecordedAnswer } from '../../../simulator/testing/replay.ts';
