@@ -170,7 +170,12 @@ export const ITEM_SCHEMAS = [
     warning: WorkstationWarning,
   }),
   item('joinRequest', ['admit'], 'A computer asks to join the shop.', {}),
-  item('accessHeld', ['reviewAccess'], 'After a restore, people, tokens, channels and the detector wait for a review.', {}),
+  item(
+    'accessHeld',
+    ['reviewAccess'],
+    'After a restore, people, tokens, channels and the detector wait for a review.',
+    {},
+  ),
   item('controlOff', ['enableControl'], 'Connected printers are only monitored.', {}),
   item('dispatchPaused', ['resumeDispatch'], 'Nothing starts automatically.', {}),
   item(

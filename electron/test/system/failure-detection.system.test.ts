@@ -121,81 +121,96 @@ it('keeps the alarm of a print that finishes without a majority', { timeout: 3 *
   await expectRecord('/prints/P-0001', { outcome: 'done', alarm: { verdict: null } });
 });
 
-it('watches a print that is started at the printer without a majority', { timeout: 3 * MINUTE_MS }, async () => {
-  const { shop, send, execute, connect, expectRecord, expectStatus, ownerOf } = await openPrinterShop();
-  const { detector, simulated } = await startFailingPrinter();
-  const id = await connect('moonraker', simulated.url, simulated.secret);
-  await expectStatus(id, { state: 'idle' });
-  await send('PUT', '/detector', { url: detector.url, token: detector.token });
-  await execute({ type: 'printer.edit', id, pauseOnAlarm: true });
-  const owner = await ownerOf(id);
-  await send('GET', '/detector', undefined, owner);
-  const others = shop.numbers.filter((number) => number !== owner);
-  for (const number of others) await shop.kill(number);
+it(
+  'watches a print that is started at the printer without a majority',
+  { timeout: 3 * MINUTE_MS },
+  async () => {
+    const { shop, send, execute, connect, expectRecord, expectStatus, ownerOf } = await openPrinterShop();
+    const { detector, simulated } = await startFailingPrinter();
+    const id = await connect('moonraker', simulated.url, simulated.secret);
+    await expectStatus(id, { state: 'idle' });
+    await send('PUT', '/detector', { url: detector.url, token: detector.token });
+    await execute({ type: 'printer.edit', id, pauseOnAlarm: true });
+    const owner = await ownerOf(id);
+    await send('GET', '/detector', undefined, owner);
+    const others = shop.numbers.filter((number) => number !== owner);
+    for (const number of others) await shop.kill(number);
 
-  simulated.printer.store('own.gcode', { content: FILE });
-  simulated.printer.start('own.gcode');
-  await expect
-    .poll(() => send('GET', '/attention?consistency=local'), { timeout: MINUTE_MS })
-    .toHaveProperty('items', expect.arrayContaining([expect.objectContaining({ kind: 'alarm', print: null })]));
-
-  for (const number of others) await shop.start(number);
-  await expectRecord('/prints/P-0001', { watched: true, alarm: { verdict: null, pause: 'done' } });
-  const photo = await get(shop.url(owner), '/prints/P-0001/photo?of=alarm');
-  expect(Buffer.from(await photo.arrayBuffer())).toEqual(detector.requests[1]?.picture);
-});
-
-it('restores the detector and an open alarm, and sends no picture before the review', { timeout: 3 * MINUTE_MS }, async () => {
-  const { shop, send, execute, connect, printFile, expectStatus } = await openPrinterShop({ workstations: 1 });
-  const { detector, simulated } = await startFailingPrinter();
-  const id = await connect('moonraker', simulated.url, simulated.secret);
-  await expectStatus(id, { state: 'idle' });
-  await send('PUT', '/detector', { url: detector.url, token: detector.token });
-  await execute({ type: 'printer.edit', id, pauseOnAlarm: true });
-  await printFile(id, FILE);
-  const alarm = { seenBy: 'detector', pause: 'done', verdict: null };
-  await expect.poll(() => send('GET', '/prints/P-0001'), { timeout: MINUTE_MS }).toMatchObject({ alarm });
-
-  const folder = await createTempDir();
-  const [plain, encrypted] = [join(folder, 'plain.zip'), join(folder, 'encrypted.zip')];
-  await cli(shop.url(1), 'backup', 'create', plain);
-  await cli(shop.url(1), 'backup', 'create', encrypted, '--passphrase');
-  const exported = JSON.stringify(await send('GET', '/export'));
-  const backup = JSON.stringify(await readBackup(plain));
-  expect(findLeaks({ token: detector.token }, { backup, exported })).toEqual([]);
-  await shop.kill(1);
-
-  async function restore(path: string, passphrase?: string) {
-    const { url, entry } = await start(['--restore', path], passphrase);
-    const expectRead = (route: string) => expect.poll(async () => (await get(url, route)).json(), PATIENT);
-    await expectRead('/detector').toMatchObject({ url: detector.url });
-    await expectRead(`/printers/${id}`).toMatchObject({ pauseOnAlarm: true });
-    await expectRead('/prints/P-0001').toMatchObject({ watched: true, alarm });
-    for (const kind of ['alarm', 'accessHeld'])
-      await expectRead('/attention').toHaveProperty(
+    simulated.printer.store('own.gcode', { content: FILE });
+    simulated.printer.start('own.gcode');
+    await expect
+      .poll(() => send('GET', '/attention?consistency=local'), { timeout: MINUTE_MS })
+      .toHaveProperty(
         'items',
-        expect.arrayContaining([expect.objectContaining({ kind })]),
+        expect.arrayContaining([expect.objectContaining({ kind: 'alarm', print: null })]),
       );
-    // Photos are not in backups.
-    expect((await get(url, '/prints/P-0001/photo?of=alarm')).status).toBe(404);
-    return { url, entry, expectRead };
-  }
 
-  const withoutSecrets = await restore(plain);
-  const tested = await sendAsOwner(withoutSecrets.url, 'POST', '/detector-tests', {});
-  expect(await tested.json()).toMatchObject({ problem: 'secretMissing' });
-  await withoutSecrets.entry.kill();
+    for (const number of others) await shop.start(number);
+    await expectRecord('/prints/P-0001', { watched: true, alarm: { verdict: null, pause: 'done' } });
+    const photo = await get(shop.url(owner), '/prints/P-0001/photo?of=alarm');
+    expect(Buffer.from(await photo.arrayBuffer())).toEqual(detector.requests[1]?.picture);
+  },
+);
 
-  const { url, expectRead } = await restore(encrypted, PASSPHRASE);
-  await expectRead(`/printers/${id}/status`).toMatchObject({ state: 'paused' });
-  simulated.printer.cancel();
-  simulated.printer.store('own.gcode', { content: FILE });
-  simulated.printer.start('own.gcode');
-  // A watched print would have been checked within its first five seconds.
-  await expectRead(`/printers/${id}/status`).toSatisfy(
-    ({ file, elapsedSeconds }: PrinterStatus) => file === 'own.gcode' && (elapsedSeconds ?? 0) > 5,
-  );
-  expect(detector.requests).toHaveLength(2);
-  await cli(url, 'settings', '--hold-access', 'off');
-  await expectRead('/prints/P-0002').toMatchObject({ watched: true });
-});
+it(
+  'restores the detector and an open alarm, and sends no picture before the review',
+  { timeout: 3 * MINUTE_MS },
+  async () => {
+    const { shop, send, execute, connect, printFile, expectStatus } = await openPrinterShop({
+      workstations: 1,
+    });
+    const { detector, simulated } = await startFailingPrinter();
+    const id = await connect('moonraker', simulated.url, simulated.secret);
+    await expectStatus(id, { state: 'idle' });
+    await send('PUT', '/detector', { url: detector.url, token: detector.token });
+    await execute({ type: 'printer.edit', id, pauseOnAlarm: true });
+    await printFile(id, FILE);
+    const alarm = { seenBy: 'detector', pause: 'done', verdict: null };
+    await expect.poll(() => send('GET', '/prints/P-0001'), { timeout: MINUTE_MS }).toMatchObject({ alarm });
+
+    const folder = await createTempDir();
+    const plain = join(folder, 'plain.zip');
+    const encrypted = join(folder, 'encrypted.zip');
+    await cli(shop.url(1), 'backup', 'create', plain);
+    await cli(shop.url(1), 'backup', 'create', encrypted, '--passphrase');
+    const exported = JSON.stringify(await send('GET', '/export'));
+    const backup = JSON.stringify(await readBackup(plain));
+    expect(findLeaks({ token: detector.token }, { backup, exported })).toEqual([]);
+    await shop.kill(1);
+
+    async function restore(path: string, passphrase?: string) {
+      const { url, entry } = await start(['--restore', path], passphrase);
+      const expectRead = (route: string) =>
+        expect.poll(async (): Promise<unknown> => (await get(url, route)).json(), PATIENT);
+      await expectRead('/detector').toMatchObject({ url: detector.url });
+      await expectRead(`/printers/${id}`).toMatchObject({ pauseOnAlarm: true });
+      await expectRead('/prints/P-0001').toMatchObject({ watched: true, alarm });
+      for (const kind of ['alarm', 'accessHeld'])
+        await expectRead('/attention').toHaveProperty(
+          'items',
+          expect.arrayContaining([expect.objectContaining({ kind })]),
+        );
+      // Photos are not in backups.
+      expect((await get(url, '/prints/P-0001/photo?of=alarm')).status).toBe(404);
+      return { url, entry, expectRead };
+    }
+
+    const withoutSecrets = await restore(plain);
+    const tested = await sendAsOwner(withoutSecrets.url, 'POST', '/detector-tests', {});
+    expect(await tested.json()).toMatchObject({ problem: 'secretMissing' });
+    await withoutSecrets.entry.kill();
+
+    const { url, expectRead } = await restore(encrypted, PASSPHRASE);
+    await expectRead(`/printers/${id}/status`).toMatchObject({ state: 'paused' });
+    simulated.printer.cancel();
+    simulated.printer.store('own.gcode', { content: FILE });
+    simulated.printer.start('own.gcode');
+    // A watched print would have been checked within its first five seconds.
+    await expectRead(`/printers/${id}/status`).toSatisfy(
+      ({ file, elapsedSeconds }: PrinterStatus) => file === 'own.gcode' && (elapsedSeconds ?? 0) > 5,
+    );
+    expect(detector.requests).toHaveLength(2);
+    await cli(url, 'settings', '--hold-access', 'off');
+    await expectRead('/prints/P-0002').toMatchObject({ watched: true });
+  },
+);

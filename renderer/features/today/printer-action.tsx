@@ -37,7 +37,11 @@ export function PrinterAction({ item, roomy }: Readonly<{ item: PrinterItem; roo
     case 'fault':
       return <Fault item={item} />;
     case 'alarm':
-      return item.print ? <AlarmAnswers item={item} print={item.print} /> : <OpenLink href={routeHref('printers', id)} />;
+      return item.print ? (
+        <AlarmAnswers item={item} print={item.print} />
+      ) : (
+        <OpenLink href={routeHref('printers', id)} />
+      );
     case 'unwatched':
       return <UnwatchedFix item={item} />;
     case 'runout':

@@ -64,9 +64,11 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
             <FileName file={name} />
           </a>{' '}
           {printer !== null && severity !== 'notice' && !done && <StoppedFor printer={printer} />}
-          {item.kind === 'alarm' && item.print && item.stage !== 'paused' && item.stage !== 'finished' && !done && (
-            <AlarmAge print={item.print.id} />
-          )}
+          {item.kind === 'alarm' &&
+            item.print &&
+            item.stage !== 'paused' &&
+            item.stage !== 'finished' &&
+            !done && <AlarmAge print={item.print.id} />}
         </p>
         <p id={`${id}-state`} className="today-state">
           <Icon size={15} />

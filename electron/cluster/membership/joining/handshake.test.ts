@@ -70,7 +70,9 @@ describe('joining with digits', () => {
   });
 
   it('ends on both sides when the joining user cancels', () => {
-    const handshake = startHandshake(digits).onHost({ type: 'approve', by: 'n-0' }).onJoiner({ type: 'cancel' });
+    const handshake = startHandshake(digits)
+      .onHost({ type: 'approve', by: 'n-0' })
+      .onJoiner({ type: 'cancel' });
     expect([handshake.host.refusal, handshake.joiner.refusal]).toEqual(['cancelled', 'cancelled']);
     expect(handshake.host.admissions).toEqual([]);
   });
@@ -242,8 +244,7 @@ describe('the grant', () => {
   it('takes effect once complete, even if the connection then fails', async () => {
     const handshake = await completeAdmission(startHandshake(shop.invite()));
     handshake.onHost({ type: 'closed' });
-    for (const type of ['closed', 'timeout', 'cancel', 'confirm'] as const)
-      handshake.joiner.step({ type });
+    for (const type of ['closed', 'timeout', 'cancel', 'confirm'] as const) handshake.joiner.step({ type });
     handshake.joiner.step({ type: 'unreadable', code: 'malformed' });
     handshake.joiner.step({ type: 'saved' });
     expect(handshake.joiner.state).toMatchObject({ outcome: { ok: true } });
