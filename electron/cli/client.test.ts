@@ -146,6 +146,7 @@ describe('write', () => {
     // The 503 only describes the retry.
     ['a lost response, then 503', [lost, refusal(503)]],
     ['a response from a newer version', [{ status: 200, text: '{"success":"in part"}' }]],
+    ['a response from an older version', [{ status: 201, text: '{"id":"P1"}', isAuthenticated: true }]],
     ['a lost response, then an unrelated server', [lost, htmlPage]],
   ])('reports an unknown outcome with the key after %s', async (_, responses) => {
     const failure = await failureOf(stubClient(responses).write());

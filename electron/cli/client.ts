@@ -140,7 +140,7 @@ type Unsettled = Readonly<{ kind: 'unsettled'; detail: string; cause: unknown }>
 const ErrorBody = z.union([RefusalResponse, Problem]);
 
 function classifyResponse<S extends z.ZodType>(
-  { status, text }: HttpResponse,
+  { status, text, isAuthenticated }: HttpResponse,
   schema: S,
   address: string,
   read: (text: string) => unknown,
@@ -148,7 +148,10 @@ function classifyResponse<S extends z.ZodType>(
   if (status === 200 || status === 201 || status === 204) {
     const parsed = schema.safeParse(read(text), { reportInput: true });
     if (parsed.success) return { kind: 'done', value: parsed.data };
-    if (!parsed.error.issues.every(isUnknownEnumValue)) return failed(notPrintRaft(address, parsed.error));
+    // A workstation of another version has applied the request, although its answer has other fields.
+    const isWorkstation =
+      (isAuthenticated && readJson(text) !== undefined) || parsed.error.issues.every(isUnknownEnumValue);
+    if (!isWorkstation) return failed(notPrintRaft(address, parsed.error));
     const detail = `the workstation at ${address} runs a different version, and its response could not be read`;
     return { kind: 'unsettled', detail, cause: parsed.error };
   }

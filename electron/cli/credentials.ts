@@ -39,7 +39,7 @@ export function createAuthenticatedTransport(address: Address, credentials: Cred
   if ('token' in credentials) {
     return async (call, signal) => {
       const response = await send({ ...call, token: credentials.token }, signal);
-      if (response.status !== 401) return response;
+      if (response.status !== 401) return { ...response, isAuthenticated: true };
       throw unauthorized(
         `The workstation at ${target} rejected PRINTRAFT_TOKEN. It is wrong or has been revoked.`,
       );
@@ -52,7 +52,8 @@ export function createAuthenticatedTransport(address: Address, credentials: Cred
       const candidates = credentials.ownerTokens();
       const mustVerify = candidates.length > 0 || call.confidential === true;
       const token = mustVerify ? await findProven(candidates, agent, signal) : undefined;
-      if (token !== undefined) return await send({ ...call, token, agent }, signal);
+      if (token !== undefined)
+        return { ...(await send({ ...call, token, agent }, signal)), isAuthenticated: true };
       // No token is needed with --no-auth, or for /api/v1 in a shop that has opened it.
       const response = call.confidential === true ? null : await send(call, signal);
       if (response !== null && response.status !== 401) return response;

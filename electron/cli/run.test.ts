@@ -389,6 +389,16 @@ describe('without a workstation', () => {
     },
   );
 
+  it.each([
+    ['{"items":[{"id":"O-0001"}]}', 'runs a different version'],
+    ['<!doctype html>', 'is not a PrintRaft workstation'],
+  ])('says of a server that takes the token and responds with %s that it %s', async (body, reason) => {
+    const other = `127.0.0.1:${await listen(createServer((_, response) => response.end(body)))}`;
+    const { code, stderr } = await runCli(other, ['orders', 'list'], '', { PRINTRAFT_TOKEN: 'token' });
+    expect(code).toBe(3);
+    expect(stderr).toContain(`${other} ${reason}`);
+  });
+
   it('keeps the menu running', async () => {
     const [port = 0] = await freePorts(1);
     const { code, stdout } = await runCli(

@@ -34,7 +34,12 @@ export type HttpRequest = Readonly<{
   agent?: Agent;
 }>;
 
-export type HttpResponse = Readonly<{ status: number; text: string }>;
+export type HttpResponse = Readonly<{
+  status: number;
+  text: string;
+  /** The server has proven that it knows the owner's token, or has accepted the user's. */
+  isAuthenticated?: boolean;
+}>;
 
 /**
  * Sends a request. Rejects with NotSentError, ResponseLostError or InvalidResponseError, or with the CliError of an
