@@ -192,6 +192,6 @@ export const renderer: InlineConfig = {
     emptyOutDir: true,
     target: 'es2025',
     // The bundle loads from the local disk, so its size matters little.
-    chunkSizeWarningLimit: 3_000,
+    chunkSizeWarningLimit: 4_000,
   },
 };
