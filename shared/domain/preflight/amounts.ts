@@ -10,8 +10,8 @@ import type { ShopFacts } from './facts.ts';
 import type { Requirements, ToolNeed } from './requirements.ts';
 
 export type SpoolPortion = Readonly<{ spool: Spool; mg: number }>;
-/** The spools for one material. `parts` has the weight to take from each, in order of use. */
-export type Supply = Readonly<{ parts: readonly SpoolPortion[]; blockers: readonly Blocker[] }>;
+/** The spools for one material. `portions` has the weight to take from each, in order of use. */
+export type Supply = Readonly<{ portions: readonly SpoolPortion[]; blockers: readonly Blocker[] }>;
 
 /** The most spools that are planned to follow one that runs out. */
 const MAX_NEXT_SPOOLS = 8;
@@ -24,7 +24,7 @@ export class Amounts {
   readonly #requirements: Requirements;
   readonly #job: Job;
   readonly #printer: Printer;
-  readonly #parts: SpoolPortion[] = [];
+  readonly #portions: SpoolPortion[] = [];
 
   constructor(facts: ShopFacts, requirements: Requirements, job: Job, printer: Printer) {
     this.#facts = facts;
@@ -33,8 +33,8 @@ export class Amounts {
     this.#printer = printer;
   }
 
-  take(parts: readonly SpoolPortion[]): void {
-    this.#parts.push(...parts);
+  take(portions: readonly SpoolPortion[]): void {
+    this.#portions.push(...portions);
   }
 
   supply(need: ToolNeed, found: SpoolWithFilament): Supply {
@@ -42,13 +42,13 @@ export class Amounts {
     const { weightMg } = need.entry;
     const fromOneSpool = [{ spool, mg: weightMg }];
     const tooLittle = (freeMg: number): Supply => ({
-      parts: fromOneSpool,
+      portions: fromOneSpool,
       blockers: [{ code: 'grams', spool: spool.id, wantsMg: weightMg, freeMg }],
     });
     const leftMg = this.#leftOn(spool);
-    const parts = weightMg <= leftMg ? fromOneSpool : this.#runOut(need, found);
-    if (parts === null) return tooLittle(leftMg);
-    const { aheadMg, totalMg } = this.#losses(parts);
+    const portions = weightMg <= leftMg ? fromOneSpool : this.#runOut(need, found);
+    if (portions === null) return tooLittle(leftMg);
+    const { aheadMg, totalMg } = this.#losses(portions);
     if (aheadMg > 0) return tooLittle(Math.min(leftMg, weightMg - aheadMg));
     const blockers: Blocker[] = [];
     // If this printer's plate needs 120 g and the job was allocated 100 g, the extra 20 g may be taken from
@@ -59,12 +59,12 @@ export class Amounts {
     );
     if (totalMg > extraMg && totalMg > this.#losses([]).totalMg)
       blockers.push({ code: 'neededLater', spool: spool.id });
-    const changedByHand = parts.find(
-      (part, position) => position > 0 && !this.#isBackup(need, part.spool, spool),
+    const changedByHand = portions.find(
+      (portion, position) => position > 0 && !this.#isBackup(need, portion.spool, spool),
     );
     if (changedByHand)
       blockers.push({ code: 'runsOut', spool: spool.id, leftMg, next: changedByHand.spool.id });
-    return { parts, blockers };
+    return { portions, blockers };
   }
 
   /** Plans to use up a spool and continue on others. Returns null if that is not possible. */
@@ -84,11 +84,11 @@ export class Amounts {
           id !== first.id && (printer === this.#printer.id || (printer === null && printingMg === 0)),
       )
       .sort((a, b) => rank(a) - rank(b));
-    const parts = [{ spool: first, mg: this.#leftOn(first) }];
+    const portions = [{ spool: first, mg: this.#leftOn(first) }];
     for (const spool of others.slice(0, MAX_NEXT_SPOOLS)) {
-      const mg = entry.weightMg - sumBy(parts, 'mg');
-      if (mg <= this.#leftOn(spool)) return [...parts, { spool, mg }];
-      if (canUseUp(spool)) parts.push({ spool, mg: this.#leftOn(spool) });
+      const mg = entry.weightMg - sumBy(portions, 'mg');
+      if (mg <= this.#leftOn(spool)) return [...portions, { spool, mg }];
+      if (canUseUp(spool)) portions.push({ spool, mg: this.#leftOn(spool) });
     }
     return null;
   }
@@ -108,22 +108,22 @@ export class Amounts {
     const ownMg = assignedMg(this.#job, spool.id) + Math.max(0, freeOn(spool));
     // A weighing may have shown less than is reserved. Running prints then get their filament first.
     const availableMg = Math.min(ownMg, spool.remainingMg - spool.printingMg);
-    return availableMg - takenFrom(this.#parts, spool);
+    return availableMg - takenFrom(this.#portions, spool);
   }
 
   /** What other jobs would lose if the print also took `more`. */
   #losses(more: readonly SpoolPortion[]) {
-    const parts = this.#parts.concat(more);
+    const portions = this.#portions.concat(more);
     const draws: Draw[] = [];
-    for (const part of parts) {
-      const { spool } = part;
-      if (parts.find((other) => other.spool.id === spool.id) !== part) continue;
-      const mg = takenFrom(parts, spool) - assignedMg(this.#job, spool.id);
+    for (const portion of portions) {
+      const { spool } = portion;
+      if (portions.find((other) => other.spool.id === spool.id) !== portion) continue;
+      const mg = takenFrom(portions, spool) - assignedMg(this.#job, spool.id);
       if (mg > 0) draws.push({ filament: spool.filament, mg });
     }
     return draws.length === 0 ? { aheadMg: 0, totalMg: 0 } : this.#facts.allocation.losses(this.#job, draws);
   }
 }
 
-const takenFrom = (parts: readonly SpoolPortion[], { id }: Spool) =>
-  sumBy(parts, ({ spool, mg }) => (spool.id === id ? mg : 0));
+const takenFrom = (portions: readonly SpoolPortion[], { id }: Spool) =>
+  sumBy(portions, ({ spool, mg }) => (spool.id === id ? mg : 0));

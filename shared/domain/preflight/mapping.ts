@@ -131,7 +131,7 @@ class Mapper {
       need,
       slot: undefined,
       content: null,
-      parts: [],
+      portions: [],
       blockers: [{ code: 'slotChanged', tool, slot: label }],
     };
   }
@@ -156,7 +156,7 @@ class Mapper {
     const offered = print ? [] : this.#inShop(need);
     const option = found ? this.#checker.fromSpool(need, found) : this.#bestOf(need, offered);
     const blockers: Blocker[] = hasStock || print ? [] : [{ code: 'noSpool' }];
-    return { need, content: null, parts: [], blockers, ...option, slot: undefined };
+    return { need, content: null, portions: [], blockers, ...option, slot: undefined };
   }
 
   /**
@@ -251,7 +251,7 @@ class Mapper {
       const other = this.#bestOf(need, shelf && hasStock ? misplaced.concat(this.#inShop(need)) : misplaced);
       if (other && (best === undefined || (isUsable(other) && this.#cost(other) < this.#cost(best))))
         // An unusable spool from the shelf is not chosen. Only its blockers are kept, to explain why there is none.
-        return isUsable(other) || other.slot ? this.#place(other) : { ...other, content: null, parts: [] };
+        return isUsable(other) || other.slot ? this.#place(other) : { ...other, content: null, portions: [] };
     }
     if (best === undefined || (!isFixed && this.#slots.length > 1 && best.blockers.some(isHard)))
       return undefined;
@@ -329,7 +329,7 @@ class Mapper {
     const { need, slot } = option;
     if (slot !== undefined && canFeed(need, slot) && (chosen ?? slot) === slot) return option;
     const { isFixed } = this.#requirements;
-    const found = this.#facts.finder.get(option.parts[0]?.spool.id ?? null);
+    const found = this.#facts.finder.get(option.portions[0]?.spool.id ?? null);
     const taken = this.#accepted.map((other) => other.loadInto ?? other.slot);
     const isChosen = (otherSlot: SlotState) =>
       this.#options.chosen?.some(
@@ -348,7 +348,7 @@ class Mapper {
 
   /** Whether the option's filament also feeds a material whose colour differs, or may differ. */
   #isShared(option: Option): boolean {
-    const source = ({ slot, parts }: Option) => slot ?? parts[0]?.spool.id;
+    const source = ({ slot, portions }: Option) => slot ?? portions[0]?.spool.id;
     const { colour } = option.need.entry;
     return this.#accepted.some(
       (other) =>
@@ -370,7 +370,7 @@ class Mapper {
   #accept(option: Option | undefined): void {
     if (option === undefined) return;
     this.#accepted.push(option);
-    this.#amounts.take(option.parts);
+    this.#amounts.take(option.portions);
   }
 
   /**
@@ -388,7 +388,7 @@ class Mapper {
     const mapping = tools.map((need): MappedMaterial => {
       const { tool, weightMg, colour, colourRequired } = need.entry;
       const option = this.#optionFor(need);
-      const { slot, loadInto, content = null, parts: [first, ...rest] = [] } = option ?? {};
+      const { slot, loadInto, content = null, portions: [first, ...rest] = [] } = option ?? {};
       const isMissing = isFixed && tool >= this.#slots.length;
       blockers.push(...this.#doubts(need, option));
       for (const blocker of option?.blockers ?? (isMissing ? [] : [this.#checker.noSpool(need)])) {

@@ -19,13 +19,13 @@ import type { Blocker, BlockerCode, Product } from './schema.ts';
 import { contentBlockers, isAllowed, isPrintingElsewhere } from './filament.ts';
 import { canFeed, type Requirements, type ToolNeed } from './requirements.ts';
 
-/** One way to feed a tool. It has a `slot` if the filament is in the printer, and `parts` if a spool can be charged. */
+/** One way to feed a tool. It has a `slot` if the filament is in the printer, and `portions` if a spool can be charged. */
 export type Option = Readonly<{
   need: ToolNeed;
   slot: SlotState | undefined;
   loadInto?: SlotState | undefined;
   content: Content | null;
-  parts: readonly SpoolPortion[];
+  portions: readonly SpoolPortion[];
   blockers: readonly Blocker[];
 }>;
 
@@ -76,7 +76,7 @@ export class OptionChecker {
     const { label } = slot;
     // A holder's sensor may sit behind the extruder, so a holder with a linked spool does not count as empty.
     if (slot.empty && !(tray?.external && linked))
-      return { need, slot, content, parts: [], blockers: [{ code: 'slotEmpty', tool, slot: label }] };
+      return { need, slot, content, portions: [], blockers: [{ code: 'slotEmpty', tool, slot: label }] };
     const blockers: Blocker[] = [];
     if (linked !== undefined && inDoubt) {
       const has = contradicts(tray, linked.filament) ? reportedContent(tray) : null;
@@ -99,8 +99,8 @@ export class OptionChecker {
     if (!linked && !unrecorded) blockers.push({ code: 'unlinked', tool, slot: label });
     if (unrecorded && !isAllowed(this.#printer, unrecorded))
       blockers.push({ code: 'notAllowed', material: unrecorded.material });
-    const parts = linked === undefined || inDoubt ? [] : this.#draw(need, linked, blockers);
-    return { need, slot, content, parts, blockers };
+    const portions = linked === undefined || inDoubt ? [] : this.#draw(need, linked, blockers);
+    return { need, slot, content, portions, blockers };
   }
 
   /** Checks a spool, wherever it is. */
@@ -115,7 +115,7 @@ export class OptionChecker {
     if (spool.retired) blockers.push({ code: 'retired' });
     if (isPrintingElsewhere(spool, this.#printer.id))
       blockers.push({ code: 'spoolElsewhere', printer: spool.printer ?? '' });
-    return { need, slot, content, parts: this.#draw(need, found, blockers), blockers };
+    return { need, slot, content, portions: this.#draw(need, found, blockers), blockers };
   }
 
   /** Plans to print from a spool, and adds any resulting blockers to `blockers`. */
@@ -126,14 +126,14 @@ export class OptionChecker {
     if (this.#amounts === null) return [{ spool, mg: 0 }];
     const supply = this.#amounts.supply(need, found);
     blockers.push(...supply.blockers);
-    return supply.parts;
+    return supply.portions;
   }
 
   /**
    * Adds the blockers of a filament that must first be put into `loadInto`, which is undefined if no slot can take it.
    */
   loadedInto(option: Option, loadInto: SlotState | undefined, found: SpoolWithFilament | undefined): Option {
-    const { need, slot, content, parts, blockers } = option;
+    const { need, slot, content, portions, blockers } = option;
     const { isSent } = this.#requirements;
     const { tool } = need.entry;
     const into = loadInto?.label ?? null;
@@ -143,7 +143,7 @@ export class OptionChecker {
       slot,
       loadInto,
       content,
-      parts,
+      portions,
       blockers: more.concat(blockers),
     });
     if (slot !== undefined)
