@@ -59,7 +59,7 @@ export function plateItem({
   if (state !== NEEDS_CLEARING && unconfirmed === null) return null;
   const next = agenda?.next.get(printer.id)?.job;
   const nextJob = shop.jobs.get(next ?? agenda?.stalls.get(printer.id)?.job);
-  const isNeeded = (tool: number) =>
+  const isToolNeeded = (tool: number) =>
     printer.slots === 1 || nextJob?.materials.some((material) => material.tool === tool);
   return {
     ...itemBase(NEEDS_CLEARING, 'task', subject),
@@ -73,7 +73,7 @@ export function plateItem({
     substitute: onPlate?.outcome === 'done' && onPlate.substitute,
     obstacle: onPlate && (printer.selfClearing || onPlate.stoppedAtEnd) ? obstacleOf(onPlate) : null,
     reason: onPlate?.outcome === 'done' ? onPlate.failureReason : '',
-    noFilament: emptyToolsOf(status).some(isNeeded),
+    noFilament: emptyToolsOf(status).some(isToolNeeded),
     spoolFirst: agenda?.spoolChanges.some((change) => change.printer === printer.id) ?? false,
     next: next === undefined ? null : namedJob(shop, next),
   };
@@ -103,10 +103,10 @@ export function nextStepItems(facts: PrinterFacts): AttentionItem[] {
   const change = agenda?.spoolChanges.find((candidate) => candidate.printer === printer.id);
   const waiting = stall && waitingItem(facts, stall);
   // A wait for filament needs no item if there is one for the spool change that ends the wait.
-  const isOtherWait = stall?.wait.code !== 'needsSpool' && stall?.wait.code !== 'stock';
+  const waitsForSomethingElse = stall?.wait.code !== 'needsSpool' && stall?.wait.code !== 'stock';
   const steps = [
     change && spoolChangeItem(shop, printer, change),
-    (isOtherWait || !change) && waiting,
+    (waitsForSomethingElse || !change) && waiting,
     !change && !stall && startItem(facts),
   ];
   return [...steps.flatMap((step) => step || []), ...later];

@@ -58,8 +58,8 @@ export class Shortlists {
 }
 
 /**
- * The best few jobs of each kind. A job that has had a print booked since the ranking may have lost points,
- * so it is included without using up a place.
+ * The best few jobs of each kind. A job that has had a print planned since the ranking may have lost
+ * points, so it is included but does not count towards its kind's limit.
  */
 export function shortlistOf(ranking: Ranking): Fit[] {
   const perKind = Math.max(MIN_PER_KIND, LENGTH / ranking.length);

@@ -14,8 +14,8 @@ import { findStalls, heldForIdle, partsLeft, questionsAhead } from './stalls.ts'
 import { nearestOf } from './waits.ts';
 
 /**
- * The first stage stops after this many prints. A printer that is still busy by then gets no next job, since much may
- * change.
+ * The first stage stops after planning this many prints. A printer that is still busy by then gets no next
+ * job, since the queue may change a lot before it is free.
  */
 const FIRST_STAGE_PRINTS = 500;
 const MAX_PRINTS = 5_000;

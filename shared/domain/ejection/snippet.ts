@@ -38,8 +38,8 @@ function variablesOf(printer: Printer, plate: Plate | undefined, heightMm: numbe
   define(buildSize(printer, plate, 'widthMm'), 'print_bed_max[0]', 'print_bed_size[0]', 'machine_width');
   define(buildSize(printer, plate, 'depthMm'), 'print_bed_max[1]', 'print_bed_size[1]', 'machine_depth');
   for (const axis of [0, 1]) {
-    const whole = Number.isNaN(otherwise) ? [] : [0, variables.get(`print_bed_max[${axis}]`)];
-    const [min = otherwise, max = otherwise] = plate?.scan?.footprint?.[axis] ?? whole;
+    const wholeBed = Number.isNaN(otherwise) ? [] : [0, variables.get(`print_bed_max[${axis}]`)];
+    const [min = otherwise, max = otherwise] = plate?.scan?.footprint?.[axis] ?? wholeBed;
     define(min, `first_layer_print_min[${axis}]`);
     define(max, `first_layer_print_max[${axis}]`);
     define(max - min, `first_layer_print_size[${axis}]`);
@@ -49,8 +49,8 @@ function variablesOf(printer: Printer, plate: Plate | undefined, heightMm: numbe
 }
 
 /**
- * Whether the printer lacks a command. An older Klipper lists only the commands that have a description, which the
- * numbered ones do not.
+ * Whether the printer lacks a command. An older Klipper does not list numbered commands such as `G1`, so
+ * those count as missing only if the list has `G1`.
  */
 function isMissing({ name }: GcodeCommand, known: KnownCommands | undefined): boolean {
   return known !== undefined && !(name in known) && ('G1' in known || !/^[GM]\d/.test(name));

@@ -54,8 +54,8 @@ export function startedPlates(draft: Draft): ReadonlyMap<Id | null, Started[]> {
 }
 
 /**
- * Returns a function that gives an item's filter. A best seller has many items in few colours, so the filters and their
- * answers are cached.
+ * Returns a function that gives an order item's filter: the test of which materials and colours suit it. A
+ * best seller has many items in few colours, so the filters and their answers are cached.
  */
 function filtersIn(draft: Draft) {
   const filters = new Map<string, Required<Pick<Claim, 'suits' | 'isUndecided'>>>();
@@ -78,7 +78,7 @@ function filtersIn(draft: Draft) {
   };
 }
 
-/** An order with this many items gets an index by job, since an item is looked up for each of its parts. */
+/** An order with this many items gets an index by job, since its items are searched once for each part. */
 const MANY_ITEMS = 20;
 const itemsByJob = weakMemo(
   ({ items }: Order) => new Map(items.flatMap((item) => item.jobs.map((job) => [job, item] as const))),
@@ -200,23 +200,26 @@ export function coverPart(
 ): void {
   const { jobs, claims, byJob } = claimsToCover(draft, part, started, added);
   const minimums = new Map<string | null, Claim>();
-  const hasDoubt = awaitsVersionAnswer(getPart(draft, part));
-  const heldBack = hasDoubt ? doubtfulStock(draft, part) : [];
-  const shelf = hasDoubt ? withEntries(stockOf(draft, part), negated(heldBack)) : stockOf(draft, part);
+  const mayHaveOldDesign = awaitsVersionAnswer(getPart(draft, part));
+  const heldBack = mayHaveOldDesign ? doubtfulStock(draft, part) : [];
+  const shelf = mayHaveOldDesign
+    ? withEntries(stockOf(draft, part), negated(heldBack))
+    : stockOf(draft, part);
   for (const [key, { choice, quantity }] of minimumsIn(draft, part)) {
     const suits = usableIn(draft, choice);
     minimums.set(key, { lacks: quantity - countOf(heldBack, suits), suits, takes: 'minimum' });
   }
   // A plate for stock has no owner, since orders come first.
-  const plates = started.map((print) => ({
-    ...plateOf(print, byJob.get(print.job?.id ?? '')),
-    ...(hasDoubt && !isCorrected(draft, part, print.print) && { isShared: false }),
+  const plates = started.map((plate) => ({
+    ...plateOf(plate, byJob.get(plate.job?.id ?? '')),
+    ...(mayHaveOldDesign && !isCorrected(draft, part, plate.print) && { isShared: false }),
   }));
   const { covers, stock } = allocate([...claims, ...minimums.values()], shelf, plates);
 
-  const isTaken = stock !== shelf;
-  if (isTaken) edit(draft, 'parts', part, { stock: hasDoubt ? withEntries(stock, heldBack) : stock });
-  if ((isTaken || hasFallen) && minimums.size > 0) {
+  const isStockTaken = stock !== shelf;
+  if (isStockTaken)
+    edit(draft, 'parts', part, { stock: mayHaveOldDesign ? withEntries(stock, heldBack) : stock });
+  if ((isStockTaken || hasFallen) && minimums.size > 0) {
     restock(draft, part, meta);
     const knownIds = new Set(jobs.map(({ id }) => id));
     jobs.push(

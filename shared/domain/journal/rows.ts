@@ -117,7 +117,7 @@ export function trimJournals(draft: Draft): void {
 export const lastRow = (rows: readonly Row[] = []): Row | undefined =>
   rows.findLast((row) => !isRunning(row));
 
-/** Reports of use that are less than this far apart share one row. */
+/** A Spoolman client's reports of use share one row if they are less than this far apart. */
 export const PAUSE_MS = 10 * MINUTE_MS;
 
 /**

@@ -94,7 +94,7 @@ export const recordPastRun = command(
   },
 );
 
-/** Whether a run is dated before the previous one began. */
+/** Whether a run's reported end is before the previous run's start, which shows a wrong clock. */
 const endsBefore = (last: Print | undefined, { endedAt }: Sighting, at: number) =>
   last?.endedAt ? (endedAt ?? at) <= last.startedAt && last.endedAt < at : false;
 
@@ -321,7 +321,8 @@ const archiveOrder = ({ outside, run, endedAt }: Print) =>
 function archiveOldPrints(draft: Draft): void {
   const ended = [...draft.printsOf(null)].filter(({ outcome }) => outcome !== 'running');
   const oldestFirst = ended.sort((a, b) => archiveOrder(a) - archiveOrder(b) || byId(a.id, b.id));
-  // Such prints are kept live, because the history entry of an archived print would be taken for a new run.
+  // A print that has not been found in the printer's history yet stays live. If it were archived, its
+  // history entry would be taken for a new run.
   const isUnlisted = ({ printer, run }: Print) =>
     !run?.historyKey && Boolean(draft.get('printers', printer)?.connection?.history.keys);
   const unlisted = Map.groupBy(oldestFirst.filter(isUnlisted), ({ printer }) => printer);
@@ -361,7 +362,7 @@ function recordReading(draft: Draft, print: Print, reading: Reading): void {
   const isWorse = last !== null && isBetter(worstSource(last.usage), worstSource(reading.usage));
   const isOutdated =
     reading.provisional && last && !last.provisional && !isUncertain(worstSource(last.usage));
-  // This reading's witness lost sight of the run, while another went on watching it.
+  // The workstation that sent this reading lost sight of the run, while another went on watching it.
   const isBehind = reading.track?.hasGap && reading.track.checkpoints < (last?.track?.checkpoints ?? 0);
   if (isCheckpoint || isBehind) return;
   if (isOutdated || (isWorse && !isRevised)) {
@@ -374,11 +375,14 @@ function recordReading(draft: Draft, print: Print, reading: Reading): void {
   }
   if (!isBookedProvisionally(print) || sumBy(reading.usage, 'usedMg') === 0)
     return improveUsage(draft, print, reading);
-  const isTimed = isBetter(print.duration?.source ?? 'unknown', reading.duration?.source ?? 'unknown');
+  const hasBetterDuration = isBetter(
+    print.duration?.source ?? 'unknown',
+    reading.duration?.source ?? 'unknown',
+  );
   bookUsage(
     draft,
     print,
-    { ...print, reading, duration: isTimed ? print.duration : reading.duration },
+    { ...print, reading, duration: hasBetterDuration ? print.duration : reading.duration },
     reading.usage,
   );
 }

@@ -10,11 +10,11 @@ import { fileIdsIn, templateFilesIn } from '../parts/schema.ts';
 export const byExternalId = (id: string) => `external/${id}`;
 /** The key of the order that was imported from this order of a store, in any state. */
 export const bySource = (store: Id, ref: string) => `source/${store}/${ref}`;
-/** The key of the live product with this SKU, and of the open orders that wait for such a product. */
+/** The key of the unretired product with this SKU, and of the open orders that wait for such a product. */
 export const bySku = (sku: string) => `sku/${lowerCase(sku.trim())}`;
-/** Finds a part's open and ready orders, its live products and its jobs that are not archived. */
+/** Finds a part's open and ready orders, its unretired products and its jobs that are not archived. */
 export const byPart = (part: Id) => `part/${part}`;
-/** Finds a part's open jobs that count on a started plate, or print for stock. */
+/** Finds a part's open jobs that wait for parts from a started plate (`coveredBy`), or print for stock. */
 export const bySharer = (part: Id) => `sharer/${part}`;
 /** Finds the open and ready orders that wait for a part to be sliced. */
 export const byAwaitedPart = (part: Id) => `awaited/${part}`;
