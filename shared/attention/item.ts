@@ -35,7 +35,7 @@ export type Named = z.output<typeof Named>;
 const Subject = Named.extend({
   type: z.enum(['printer', 'job', 'order', 'part', 'store', 'workstation', 'shop']),
 }).meta({
-  description: "What it is about. The shop's `id` and `name` are empty.",
+  description: 'What the item is about. For the type `shop`, `id` and `name` are empty.',
 });
 export type Subject = z.output<typeof Subject>;
 
@@ -59,7 +59,8 @@ const Commands = z.array(z.looseObject({ type: z.string() })) as z.ZodType as z.
 
 const Delays = z.object({ orders: z.array(Named), jobs: z.array(Named) }).meta({
   id: 'Delays',
-  description: 'The orders, and the jobs without one, that this makes late. They have no item of their own.',
+  description:
+    'The orders, and the jobs without an order, that this problem makes late. They are not listed as separate items.',
 });
 
 const item = <K extends string, const A extends readonly string[], S extends z.ZodRawShape>(
@@ -74,7 +75,7 @@ const item = <K extends string, const A extends readonly string[], S extends z.Z
       kind: z.literal(kind),
       severity: z.enum(SEVERITIES),
       subject: Subject,
-      action: z.enum(actions).meta({ description: 'What fixes it.' }),
+      action: z.enum(actions).meta({ description: 'The action that fixes the problem.' }),
       delays: Delays.optional(),
       ...facts,
     })
@@ -83,26 +84,34 @@ const item = <K extends string, const A extends readonly string[], S extends z.Z
 const print = PrintSummary.nullable();
 
 const StoreOrders = z.array(Named.extend({ id: z.string().nullable() })).meta({
-  description: "`name` is the store's number. `id` is null if PrintRaft does not have the order.",
+  description:
+    "`name` is the order's number in the store. `id` is null if PrintRaft does not have the order.",
 });
 
 /** Within a severity, items are listed in this order. */
 export const ITEM_SCHEMAS = [
-  item('fault', ['release', 'openPrinter'], 'A printer has halted. With `release`, it is held until then.', {
-    fault: PrinterFault.nullable(),
-    print: print.meta({ description: 'The print that it interrupted or ended.' }),
-  }),
+  item(
+    'fault',
+    ['release', 'openPrinter'],
+    'A printer has halted. With the action `release`, it is held until a person releases it.',
+    {
+      fault: PrinterFault.nullable(),
+      print: print.meta({ description: 'The print that the fault interrupted or ended.' }),
+    },
+  ),
   item(
     'alarm',
     ['answerAlarm', 'openPrinter'],
-    'A print may have failed. Answer with `print.dismissAlarm`, or with `print.fail`, which is `print.correct` once it has finished.',
+    'A print may have failed. If not, send `print.dismissAlarm`. If so, send `print.fail`, or `print.correct` for a finished print.',
     {
-      print: print.meta({ description: 'Null for a print that began without a majority.' }),
-      finding: CameraFinding.nullable().meta({ description: 'What the printer saw. Null for the detector.' }),
+      print: print.meta({ description: 'Null for a print that began while the shop was read-only.' }),
+      finding: CameraFinding.nullable().meta({
+        description: 'What the printer detected. Null if the failure detector raised the alarm.',
+      }),
       stage: z.enum(['printing', 'pauseFailed', 'paused', 'finished']),
-      resumes: z
-        .boolean()
-        .meta({ description: 'It is paused for this alarm, so a false one needs `resume`.' }),
+      resumes: z.boolean().meta({
+        description: 'The print is paused for this alarm, so also send `resume` if the alarm is false.',
+      }),
     },
   ),
   item('readOnly', ['openShop'], 'Changes cannot be saved on this workstation.', {
@@ -111,7 +120,7 @@ export const ITEM_SCHEMAS = [
   item('runout', ['replaceSpool'], 'A print waits for filament.', {
     fault: PrinterFault,
     print,
-    slot: z.int().nullable().meta({ description: 'For `printer.changeSpool`.' }),
+    slot: z.int().nullable().meta({ description: 'The `slot` to send with `printer.changeSpool`.' }),
     from: z
       .string()
       .nullable()
@@ -186,24 +195,29 @@ export const ITEM_SCHEMAS = [
       reason: z.enum(WATCH_PROBLEMS),
       problem: DetectorProblem.nullable(),
       printers: z.array(Named),
-      lights: z.array(z.string()).meta({ description: 'The IDs of those whose light can be turned on.' }),
+      lights: z
+        .array(z.string())
+        .meta({ description: 'The IDs of the printers whose light can be turned on.' }),
     },
   ),
   item('model', ['setModel'], 'A printer has not reported its model, and nobody has entered it.', {
     suggestions: z
       .array(z.object({ maker: z.string(), model: z.string(), slicerModels: z.array(z.string()) }))
       .meta({
-        description: 'What waiting files are sliced for, likeliest first. Each is a body for `printer.edit`.',
+        description:
+          'The models that waiting files are sliced for, likeliest first. Each can be sent with `printer.edit`.',
       }),
-    jobs: z.array(Named).meta({ description: 'The jobs whose files suggest them.' }),
+    jobs: z.array(Named).meta({ description: 'The jobs whose files the suggestions come from.' }),
   }),
   item('waiting', WAIT_ACTIONS, 'An automatic printer does not start a job that waits for it.', {
     job: Named,
-    wait: AnyWait.meta({ description: 'Why not. Its `code` is one of those in `GET /api/v2/dispatch`.' }),
+    wait: AnyWait.meta({
+      description: 'Why the job does not start. The codes are those of `GET /api/v2/dispatch`.',
+    }),
     later: z
       .literal(true)
       .optional()
-      .meta({ description: 'The printer is not ready yet, and this would stop it next.' }),
+      .meta({ description: 'The printer is not ready yet. Once it is, `wait` will still block the job.' }),
     busyWith: BusyWith.nullable(),
     problem: PrinterProblem.nullable(),
   }),
@@ -224,23 +238,29 @@ export const ITEM_SCHEMAS = [
       }),
     ),
     otherColour: z.boolean(),
-    jobs: z.int().meta({ description: 'How many jobs it unblocks.' }),
+    jobs: z.int().meta({ description: 'How many jobs the spool change unblocks.' }),
     workMs: z.number(),
   }),
   // An empty stack is also listed before clearing a plate, or the next print would start without ejection.
   item('stack', ['refill'], 'A plate changer has no spare plates, or few.', { platesLeft: z.int() }),
   item(NEEDS_CLEARING, ['clearPlate'], 'A plate has to be cleared, or confirmed as clear.', {
     print,
-    customers: z.array(z.string()).meta({ description: 'Whose parts are on it. Orders share plates.' }),
+    customers: z
+      .array(z.string())
+      .meta({ description: 'The customers whose parts are on the plate. Several orders can share one.' }),
     destinations: z
       .object({
         orders: z.array(z.object({ order: z.string(), customer: z.string(), parts: z.int() })).readonly(),
         toStock: z.int(),
-        toDiscard: z.int().meta({ description: 'Of a condemned version, or personalised spares.' }),
+        toDiscard: z
+          .int()
+          .meta({ description: 'Parts of a scrapped version, and spare personalised parts.' }),
       })
       .nullable()
-      .meta({ description: 'Where its good parts go. Null if they are for neither orders nor stock.' }),
-    after: z.string().nullable().meta({ description: 'For `printer.clear`.' }),
+      .meta({
+        description: "Where the plate's good parts go. Null if they are for neither orders nor stock.",
+      }),
+    after: z.string().nullable().meta({ description: 'The `after` to send with `printer.clear`.' }),
     unconfirmed: z
       .enum(['missing', 'unobserved', 'restarted', 'controlOff'])
       .nullable()
@@ -251,9 +271,10 @@ export const ITEM_SCHEMAS = [
       .meta({ description: 'How the print ended, if its parts are not finished.' }),
     substitute: z
       .boolean()
-      .meta({ description: 'Its parts go to stock, because they are in other filament.' }),
+      .meta({ description: 'The parts go to stock, because they were not printed as ordered.' }),
     obstacle: Obstacle.nullable().meta({
-      description: 'Why a self-clearing printer has not cleared it. Any printer can have `stopped`.',
+      description:
+        'Why a self-clearing printer has not cleared the plate. `stopped` can occur on any printer.',
     }),
     reason: z.string().meta({ description: "The printer's own words about the obstacle, or empty." }),
     noFilament: z.boolean().meta({ description: 'A sensor that the next job needs detects no filament.' }),
@@ -268,7 +289,9 @@ export const ITEM_SCHEMAS = [
     'A running print makes a version that has been replaced. With `stop`, `job.stop` ends it.',
     {
       print: PrintSummary,
-      toDiscard: z.int().meta({ description: 'Its parts, if they were for an order or for stock.' }),
+      toDiscard: z
+        .int()
+        .meta({ description: 'How many parts to discard. 0 unless the print is for an order or for stock.' }),
     },
   ),
   item('overdue', ['finish'], 'A print that is recorded by hand should have ended.', { print: PrintSummary }),
@@ -317,7 +340,10 @@ export const ITEM_SCHEMAS = [
         objects: z.array(z.object({ name: z.string(), problem: z.enum(OBJECT_PROBLEMS).nullable() })),
       })
       .optional()
-      .meta({ description: 'For a downloaded plate that has come back with strays, or too late.' }),
+      .meta({
+        description:
+          'Present for a downloaded plate that was uploaded with unknown, repeated or outdated objects, or is no longer needed.',
+      }),
   }),
   item('store', ['openSettings'], 'An online store cannot be read or written.', { failure: DeliveryProblem }),
   item('storeOrders', ['dismiss'], "A person should look at some of a store's orders.", {
@@ -336,7 +362,7 @@ export const ITEM_SCHEMAS = [
   item(
     'missedOrders',
     ['dismiss'],
-    'A store was not read for so long that it has hidden the orders of this time.',
+    'A store was not read for so long that it now hides the orders between `from` and `to`.',
     {
       from: z.number().meta({ description: 'Epoch milliseconds, like `to`.' }),
       to: z.number(),
@@ -345,9 +371,9 @@ export const ITEM_SCHEMAS = [
   item(
     'whichRefunded',
     ['cancelUnit'],
-    'A store has refunded some units of a line with a text for each. `order.refund` with `units` cancels the one that goes.',
+    'A store has refunded some units of a line whose units have different texts. Cancel the right ones with `order.refund` and `units`.',
     {
-      count: z.int().meta({ description: 'How many have to go.' }),
+      count: z.int().meta({ description: 'How many units must be cancelled.' }),
       lines: z.array(z.object({ id: z.int(), text: z.string() })),
     },
   ),
@@ -355,8 +381,8 @@ export const ITEM_SCHEMAS = [
     count: z.int(),
   }),
   item('unanswered', ['answer'], 'Lines wait until a person says what their SKU, option or value means.', {
-    names: z.array(z.string()).meta({ description: 'What the orders call those lines.' }),
-    withheld: z.array(z.string()).meta({ description: 'Their fields whose values only the store has.' }),
+    names: z.array(z.string()).meta({ description: "The lines' names, as the orders give them." }),
+    withheld: z.array(z.string()).meta({ description: "The lines' fields whose values only the store has." }),
     orders: z.array(Named),
   }),
   item('toFill', ['addFile'], 'A personalised line has no file yet. `order.fill` gives it one.', {
@@ -378,9 +404,9 @@ export const ITEM_SCHEMAS = [
         .optional()
         .meta({ description: 'For a personalised part: what the buyer typed.' }),
       doubts: ModelDoubts.optional().meta({ description: 'What looks wrong with a model from a template.' }),
-      submission: Submission.extend({ order: z.string() })
-        .nullable()
-        .meta({ description: "For a submitter's order that needs approval, which has an item of its own." }),
+      submission: Submission.extend({ order: z.string() }).nullable().meta({
+        description: "Present if a submitter's order needs approval. Each such order has its own item.",
+      }),
       orders: z.array(Named),
     },
   ),
@@ -400,36 +426,46 @@ export const ITEM_SCHEMAS = [
     {
       parts: z.array(z.string()).meta({ description: 'The IDs of all the parts concerned.' }),
       files: z.array(Named).meta({ description: 'The new files.' }),
-      models: z.array(z.string()).meta({ description: 'The printer models that they are sliced for.' }),
+      models: z
+        .array(z.string())
+        .meta({ description: 'The printer models that the new files are sliced for.' }),
       replaces: z.string().nullable().meta({ description: 'The name of a file that would be replaced.' }),
       copies: z.int().meta({ description: 'Waiting copies that would use a revision.' }),
-      kept: z.int().meta({ description: "The part's plates that no revision would replace." }),
+      kept: z.int().meta({ description: "How many of the part's plates no revision would replace." }),
       affectsWork: z.boolean(),
       yes: Commands.meta({
-        description: 'The batch that says that they make the same shape. Empty if they cannot.',
+        description:
+          'The commands to send if the files make the same shape as the part. Empty if they cannot.',
       }),
       no: Commands.meta({
-        description: 'The batch that keeps them apart. Empty if they have replaced a plate already.',
+        description:
+          'The commands to send to keep the files as separate parts. Empty if they have already replaced a plate.',
       }),
       version: z
         .object({
-          oldParts: z.int().meta({ description: 'On hand, whether set aside or not, and on printers.' }),
-          good: Commands.meta({
-            description: 'The batch that makes a new version, and keeps using the old parts.',
+          oldParts: z.int().meta({
+            description: 'How many old parts are on hand, whether set aside or not, or on printers.',
           }),
-          bad: Commands.meta({ description: 'The same, if the old parts are no good.' }),
+          good: Commands.meta({
+            description: 'The commands that make a new version and keep using the old parts.',
+          }),
+          bad: Commands.meta({
+            description: 'The commands that make a new version and scrap the old parts.',
+          }),
         })
         .nullable()
         .meta({ description: 'Null if nothing suggests a new version.' }),
     },
   ),
   item('newPlates', ['openPart'], 'A new version of a queued part lacks plates that an earlier one had.', {
-    models: z.array(z.string()).meta({ description: 'The printer models that they were sliced for.' }),
+    models: z
+      .array(z.string())
+      .meta({ description: 'The printer models that the earlier plates were sliced for.' }),
   }),
   item('quantity', ['setQuantity'], "An order or a product relies on a guess of a plate's quantity.", {
     source: Named,
     plateIndex: z.int(),
-    model: z.string().nullable().meta({ description: 'The printer model that it is sliced for.' }),
+    model: z.string().nullable().meta({ description: 'The printer model that the plate is sliced for.' }),
   }),
   item('missingParts', ['requeue'], 'An order lacks parts that no job is going to print.', {
     count: z.int(),
@@ -437,18 +473,18 @@ export const ITEM_SCHEMAS = [
   item(
     'checkOrder',
     ['confirmOrder'],
-    'An update had to assume what a customer has. `order.edit` with `needsCheck: false` says that it is right.',
+    'An update of PrintRaft had to guess which parts a customer has. Confirm the order with `order.edit` and `needsCheck: false`.',
     {
-      cancelled: z
-        .boolean()
-        .meta({ description: 'It was cancelled after its delivery. Otherwise it was reopened.' }),
+      cancelled: z.boolean().meta({
+        description: 'True if the order was cancelled after its delivery, and false if it was reopened.',
+      }),
       shipped: z.int().meta({ description: 'The parts that count as shipped.' }),
-      returned: z.int().meta({ description: 'Those of them that count as returned.' }),
+      returned: z.int().meta({ description: 'How many of the shipped parts count as returned.' }),
     },
   ),
   item('lateOrder', ['openOrder'], 'An order is late, or is expected to be.', {
-    lateMs: z.number().nullable().meta({ description: 'At least. Null if it is not known.' }),
-    overdue: z.boolean().meta({ description: 'Its due date has passed.' }),
+    lateMs: z.number().nullable().meta({ description: 'The minimum delay. Null if it is not known.' }),
+    overdue: z.boolean().meta({ description: "The order's due date has passed." }),
   }),
   item('late', ['openJobs'], 'Jobs without an order that are late, or are expected to be.', {
     jobs: z.array(Named),
@@ -465,7 +501,7 @@ export const ITEM_SCHEMAS = [
   item(
     'held',
     ['openJobs', 'release'],
-    'Jobs on hold. With `release`, the subject is a printer that one of them leaves idle.',
+    'Jobs on hold. With the action `release`, the subject is a printer that is idle because of a held job.',
     {
       jobs: z.array(Named),
       cause: z
@@ -476,19 +512,19 @@ export const ITEM_SCHEMAS = [
         .optional()
         .meta({
           description:
-            'Why the one job is on hold: it failed on several printers, a person stopped a print of it, or a person held it.',
+            'For a single job, why it is on hold: it failed on several printers, a person stopped one of its prints, or a person held it.',
         }),
     },
   ),
   item('stock', ['reorder'], 'Filament and bought parts to buy.', {
     parts: z.array(Named).meta({ description: 'Bought parts that are low, and not on order.' }),
-    filaments: z.array(Named).meta({ description: 'Below their reorder level.' }),
+    filaments: z.array(Named).meta({ description: 'Filaments that are below their reorder level.' }),
     shortages: z
       .array(Content.extend({ shortMg: z.number(), isOnOrder: z.boolean() }))
       .meta({ description: 'What waiting jobs lack.' }),
   }),
   item('usage', ['checkPrint'], "A printer's ended prints have open questions.", {
-    print: PrintSummary.meta({ description: 'The one to check first.' }),
+    print: PrintSummary.meta({ description: 'The print to check first.' }),
     question: z.enum(USAGE_QUESTIONS),
     count: z.int(),
   }),

@@ -5,7 +5,7 @@ import { type AttentionItem, ITEM_SCHEMAS } from './item.ts';
 const Wording = z.object({
   title: z.string().meta({ description: 'In English, such as `MK4S-1: Out of filament`.' }),
   detail: z.string().meta({ description: 'The reason or the next step. May be empty.' }),
-  file: z.string().meta({ description: 'The name of the print or job that it concerns, or empty.' }),
+  file: z.string().meta({ description: 'The name of the print or job that the item concerns, or empty.' }),
 });
 
 export const AttentionList = z.object({

@@ -12,8 +12,14 @@ import { SECOND_MS } from '../lib/time.ts';
 export const Submission = z.object({
   sender: z.string().meta({ description: 'The name of a person or token. Empty for a watched folder.' }),
   quantity: z.int(),
-  weightMg: z.int().nullable().meta({ description: 'Of the whole quantity. Null if it is not known yet.' }),
-  seconds: z.int().nullable().meta({ description: 'Likewise, the print time.' }),
+  weightMg: z
+    .int()
+    .nullable()
+    .meta({ description: 'The filament for the whole quantity. Null if it is not known yet.' }),
+  seconds: z
+    .int()
+    .nullable()
+    .meta({ description: 'The print time for the whole quantity. Null if it is not known yet.' }),
 });
 export type Submission = z.output<typeof Submission>;
 

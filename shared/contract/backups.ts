@@ -24,7 +24,7 @@ export type BackupOptions = z.infer<typeof BackupOptions>;
 export const BackupSummary = z.object({
   shop: z.string(),
   createdAt: z.number(),
-  jobs: z.int().meta({ description: 'Open and closed.' }),
+  jobs: z.int().meta({ description: 'The number of jobs, open and closed.' }),
   files: z.int().meta({ description: 'Library files whose contents are included.' }),
   missingFiles: z
     .array(z.object({ id: z.string(), name: z.string() }))
@@ -67,7 +67,10 @@ export const BackupStatus = z.object({
   folder: z.string(),
   isDefaultFolder: z.boolean().meta({ description: 'The default is inside the data folder.' }),
   running: z.boolean(),
-  lastSuccess: BackupFile.nullable().meta({ description: 'Without a shop, that of the previous one.' }),
+  lastSuccess: BackupFile.nullable().meta({
+    description:
+      'The last successful backup. On a workstation without a shop, the last one of its previous shop.',
+  }),
   error: z
     .object({
       message: z.string(),

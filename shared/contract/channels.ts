@@ -97,7 +97,9 @@ export type Destination = z.output<typeof Destination>;
 
 export const ChannelInput = z.strictObject({
   ...ChannelSettings.shape,
-  destination: Destination.optional().meta({ description: 'Omit it to keep that of an existing channel.' }),
+  destination: Destination.optional().meta({
+    description: "Omit it to keep an existing channel's destination.",
+  }),
 });
 export type ChannelInput = z.output<typeof ChannelInput>;
 

@@ -85,7 +85,7 @@ const TABLE = {
     confirm: true,
   },
   'skip-objects': {
-    summary: 'Leave objects out of the rest of the current print. Their parts are still owed.',
+    summary: 'Leave objects out of the rest of the current print. Their parts remain to be printed.',
     states: ['printing', 'paused'],
     forPrint: true,
     confirm: true,

@@ -49,11 +49,15 @@ const TestProblem = z.enum([...DetectorProblem.options, 'notConnected']);
 export const DetectorTest = z.object({
   problem: TestProblem.nullable().meta({ description: 'Why the detector gave no score.' }),
   printer: z.object({ id: z.string(), name: z.string() }).nullable().meta({
-    description: 'Whose camera was read. Null if there was none, so that only the connection was tested.',
+    description:
+      'The printer whose camera was read. Null if there was none, so that only the connection was tested.',
   }),
   cameraProblem: CameraProblem.nullable(),
   picture: z.string().nullable().meta({ description: "The camera's picture, as a data URL." }),
-  score: z.number().nullable().meta({ description: 'How much it looks like a failed print, from 0 to 1.' }),
+  score: z
+    .number()
+    .nullable()
+    .meta({ description: 'How much the picture looks like a failed print, from 0 to 1.' }),
   threshold: z.number().meta({ description: 'A picture with at least this score is suspicious.' }),
 });
 export type DetectorTest = z.output<typeof DetectorTest>;

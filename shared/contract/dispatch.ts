@@ -32,12 +32,13 @@ export const JobForecasts = z.object({
         .meta({ description: 'Null if there is an obstacle, or a copy has no print time.' }),
       approximate: z
         .boolean()
-        .meta({ description: 'It depends on a print whose end is a guess, such as a paused one.' }),
-      late: z
-        .boolean()
-        .meta({ description: 'It misses its due date, or is due within three days and has an obstacle.' }),
+        .meta({ description: 'The forecast depends on a print whose end is a guess, such as a paused one.' }),
+      late: z.boolean().meta({
+        description: 'The job misses its due date, or is due within three days and has an obstacle.',
+      }),
       lateSeconds: z.int().nullable().meta({
-        description: 'Without `finishAt`, the least that it can be. Null if it could still be on time.',
+        description:
+          'How late the job is. A lower bound if `finishAt` is null. Null if the job could still be on time.',
       }),
       next: z
         .object({
@@ -45,12 +46,12 @@ export const JobForecasts = z.object({
           startAt: z.number(),
           automatic: z
             .boolean()
-            .meta({ description: 'It needs no person first, not even to clear the plate.' }),
-          byHand: z.boolean().meta({ description: 'Dispatch leaves it to a person to start.' }),
+            .meta({ description: 'The copy starts without a person, even to clear the plate.' }),
+          byHand: z.boolean().meta({ description: 'A person has to start the copy.' }),
           changesSpool: z.boolean(),
         })
         .nullable()
-        .meta({ description: 'Where and when its next copy is expected to start.' }),
+        .meta({ description: "Where and when the job's next copy is expected to start." }),
       obstacle: z
         .object({ code: z.string(), message: z.string(), blockers: z.array(Reason) })
         .nullable()

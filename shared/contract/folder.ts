@@ -14,6 +14,8 @@ export type WatchRequest = z.output<typeof WatchRequest>;
 
 export const FolderStatus = z.object({
   workstation: z.string().meta({ description: 'The ID of the workstation that answers.' }),
-  folders: z.array(z.object(SHAPES.watchedFolders)).meta({ description: 'Those of all workstations.' }),
+  folders: z
+    .array(z.object(SHAPES.watchedFolders))
+    .meta({ description: 'The watched folders of all workstations.' }),
 });
 export type FolderStatus = z.output<typeof FolderStatus>;

@@ -17,7 +17,7 @@ const Row = z.object({
   ...position,
   id: z.string(),
   generated: z.boolean().optional(),
-  number: z.string().optional().meta({ description: 'What the file calls a new order.' }),
+  number: z.string().optional().meta({ description: "A new order's number in the file." }),
 });
 const ChangedValue = z.object({
   field: z.string(),

@@ -16,7 +16,7 @@ const JournalLine = z.object({
   row: Row.meta({
     id: 'JournalRow',
     description:
-      'A `run` has the id of its print, and in a ledger the `mg` that it took from the spool. `use` is what a Spoolman client has deducted. A `doubt` marks the spool. A `gap` ends at `at`. Undoing `activity` voids or restores a weighing, or reverses the dating of a load.',
+      "A `run` has its print's id and, in a spool's ledger, the `mg` that the print took. A `use` is a deduction by a Spoolman client. A `doubt` marks the spool's weight as uncertain. A `gap` ends at `at`. Undoing `activity` voids or restores a weighing, or reverses the backdating of a load.",
   }),
   print: Print.nullable().meta({ description: 'The print of a `run`.' }),
   weighing: z.object({ operator: z.string(), note: z.string() }).nullable().meta({
@@ -35,8 +35,13 @@ export const PrinterJournal = z.object({
 export type PrinterJournal = z.output<typeof PrinterJournal>;
 
 const LedgerLine = JournalLine.extend({
-  changeMg: z.int().meta({ description: 'For a `run`, it leaves out what an earlier weighing includes.' }),
-  balanceMg: z.int().meta({ description: 'After the row. Negative if more was used than the spool held.' }),
+  changeMg: z.int().meta({
+    description:
+      'The change in weight. For a `run`, use that an earlier weighing already includes is left out.',
+  }),
+  balanceMg: z
+    .int()
+    .meta({ description: 'The balance after this row. Negative if more was used than the spool held.' }),
 });
 export type LedgerLine = z.output<typeof LedgerLine>;
 
@@ -44,7 +49,8 @@ export const SpoolLedger = z.object({
   openingMg: z.int().meta({ description: 'The balance before the first line.' }),
   lines: z.array(LedgerLine).meta({ description: 'Oldest first.' }),
   unwatchedSeconds: z.int().meta({
-    description: 'How long its printers were not watched since it was last weighed. Prints may be missing.',
+    description:
+      "How long the spool's printers were not watched since its last weighing. Prints may be missing.",
   }),
 });
 export type SpoolLedger = z.output<typeof SpoolLedger>;

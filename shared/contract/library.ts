@@ -34,12 +34,12 @@ export const formatLibraryError = ({ t }: Translator, code: LibraryErrorCode): s
   t(`libraryErrors.${code}`);
 
 export const ZipContents = z.object({
-  files: z.array(z.string()).meta({ description: 'The IDs of its models and sliced files.' }),
+  files: z.array(z.string()).meta({ description: "The IDs of the ZIP's models and sliced files." }),
   repeats: z.array(z.string()).optional().meta({
     description:
-      'An ID from `files` for each further copy. Four identical legs are there once, and here three times.',
+      'An ID from `files` for each further copy. Four identical legs appear once in `files`, and three times here.',
   }),
-  attachments: z.array(Attachment).optional().meta({ description: 'With `attach`, its other files.' }),
+  attachments: z.array(Attachment).optional().meta({ description: "With `attach`, the ZIP's other files." }),
   skipped: z.array(
     z.object({ name: z.string(), code: z.enum(Object.keys(libraryErrors) as LibraryErrorCode[]) }),
   ),
@@ -47,9 +47,11 @@ export const ZipContents = z.object({
 export type ZipContents = z.output<typeof ZipContents>;
 
 export const PlateDownload = z.object({
-  order: Id.optional().meta({ description: 'Whose colours count, if several orders wait for the part.' }),
+  order: Id.optional().meta({
+    description: 'The order whose colours are used, if several orders wait for the part.',
+  }),
   slicer: z.enum(PROJECT_SLICERS).default('prusa').meta({
-    description: 'Matters for two colours. `bambu` is for Bambu Studio and OrcaSlicer.',
+    description: 'Matters only for models in two colours. `bambu` is for Bambu Studio and OrcaSlicer.',
   }),
 });
 export type PlateDownload = Readonly<z.output<typeof PlateDownload> & { part: string }>;

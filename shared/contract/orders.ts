@@ -17,14 +17,17 @@ export type OrderCost = Pick<
 const outlook = {
   expectedAt: z.number().nullable().meta({
     description:
-      'When the last part will be done or, once the order is ready, when it was. Null if there is an obstacle, or it is cancelled.',
+      'When the last part will be done or, once the order is ready, when it was. Null if there is an obstacle, or the order is cancelled.',
   }),
   approximate: z
     .boolean()
-    .meta({ description: 'It depends on a print whose end is a guess, such as a paused one.' }),
-  late: z.boolean().meta({ description: 'It misses its due date, or is due within three days and blocked.' }),
+    .meta({ description: 'The forecast depends on a print whose end is a guess, such as a paused one.' }),
+  late: z
+    .boolean()
+    .meta({ description: 'The order misses its due date, or is due within three days and blocked.' }),
   lateSeconds: z.int().nullable().meta({
-    description: 'Without `expectedAt`, the least that it can be. Null if it could still be on time.',
+    description:
+      'How late the order is. A lower bound if `expectedAt` is null. Null if the order could still be on time.',
   }),
   obstacle: z
     .object({ code: z.string(), message: z.string(), job: z.string().nullable(), blockers: z.array(Reason) })
@@ -40,7 +43,7 @@ const MissingPlates = z.object({
     .array(z.string())
     .meta({ description: 'The idle printer models that lack a plate of `parts`, the most useful first.' }),
   parts: z.array(z.object({ id: z.string(), name: z.string() })),
-  expectedAt: z.number().meta({ description: 'When the order would finish if they had one.' }),
+  expectedAt: z.number().meta({ description: 'When the order would finish if those models had a plate.' }),
 });
 export type MissingPlates = z.output<typeof MissingPlates>;
 
@@ -52,11 +55,13 @@ export const OrderFigures = z.object({
   }),
   wantedParts: z.int(),
   goodParts: z.int().meta({ description: 'Set aside or shipped, less those that are to be replaced.' }),
-  missingParts: z.int().meta({ description: 'Neither good nor in a job. `requeue` queues them.' }),
+  missingParts: z
+    .int()
+    .meta({ description: 'Parts that are neither made nor in a job. `requeue` queues them.' }),
   unknownSkus: z.array(z.string()).readonly(),
   cost: Cost.meta({
     description:
-      'Its parts, failed prints, bought parts, labour and store fees, and the packaging and postage of its shipments.',
+      "The cost of the order's parts, failed prints, bought parts, labour, store fees, packaging and postage.",
   }),
   expectedCost: Cost.meta({ description: "`cost`, and the remaining plates at today's prices." }),
   price: Cost.meta({
@@ -87,6 +92,6 @@ export const EstimateResponse = OrderFigures.extend({
         lateSeconds: outlook.lateSeconds,
       }),
     )
-    .meta({ description: 'The orders, and the jobs without one, that are not late now but would be.' }),
+    .meta({ description: 'The orders, and the jobs without an order, that are not late now but would be.' }),
 });
 export type EstimateResponse = z.output<typeof EstimateResponse>;

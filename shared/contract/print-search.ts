@@ -14,7 +14,7 @@ export const PrintSearch = z.object({
   view: z.enum(PRINT_VIEWS).optional(),
   q: z.string().max(1_000).optional().meta({
     description:
-      'Words that must all occur in its id, name, file, printer, job, customer, spools or materials.',
+      "Words that must all occur in a print's id, name, file, printer, job, customer, spools or materials.",
   }),
 });
 export type PrintSearch = Readonly<z.output<typeof PrintSearch>>;

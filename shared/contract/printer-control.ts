@@ -148,9 +148,12 @@ const Point = z.tuple([z.number(), z.number()]);
 
 /** Something that a print can leave out. */
 export const PlateObject = z.object({
-  id: z.string().max(MAX_STATUS_TEXT).meta({ description: "As in the status's `skipped`." }),
+  id: z.string().max(MAX_STATUS_TEXT).meta({ description: "The object's id, as in the status's `skipped`." }),
   name: z.string().max(MAX_STATUS_TEXT),
-  outline: z.array(Point).max(MAX_OUTLINE_POINTS).meta({ description: 'Empty if its place is not known.' }),
+  outline: z
+    .array(Point)
+    .max(MAX_OUTLINE_POINTS)
+    .meta({ description: "Empty if the object's position is not known." }),
 });
 export type PlateObject = z.output<typeof PlateObject>;
 

@@ -33,7 +33,7 @@ export const PrinterProblem = z.object({
   code: z.enum(PRINTER_PROBLEMS),
   detail: Text,
   blockedBy: OperatingSystem.optional().meta({
-    description: "The workstation's system, if it may have blocked the connection.",
+    description: "The workstation's operating system, if that may have blocked the connection.",
   }),
 });
 export type PrinterProblem = z.output<typeof PrinterProblem>;
@@ -60,7 +60,10 @@ export const Storage = z.object({ state: z.enum(['ready', 'missing', 'unusable']
 export type Storage = z.output<typeof Storage>;
 
 export const Tray = TrayFacts.extend({
-  feeding: z.boolean().nullable().meta({ description: 'Whether its filament is in the nozzle that prints.' }),
+  feeding: z
+    .boolean()
+    .nullable()
+    .meta({ description: "Whether this tray's filament is in the nozzle that prints." }),
 });
 export type Tray = z.output<typeof Tray>;
 
@@ -91,7 +94,10 @@ const FilePosition = z.object({ byte: z.number().nonnegative(), sizeBytes: z.num
 const Limits = z.object({
   nozzleC: z.number().nonnegative(),
   bedC: z.number().nonnegative().meta({ description: '0 without a heated bed.' }),
-  speeds: z.array(z.int()).max(8).meta({ description: 'In percent. Empty unless it has fixed levels.' }),
+  speeds: z
+    .array(z.int())
+    .max(8)
+    .meta({ description: "The printer's fixed speed levels, in percent. Empty if it has none." }),
 });
 export type Limits = z.output<typeof Limits>;
 
@@ -105,8 +111,8 @@ export const FilamentUnit = z.object({
   slots: z.array(z.int().positive()).max(40),
   humidityPercent: Amount,
   humidityLevel: z.int().min(1).max(5).nullable().meta({ description: 'From 1 (dry) to 5 (wet).' }),
-  dryingSeconds: Amount.meta({ description: 'How much longer it dries. 0 if it is not drying.' }),
-  maxDryingC: Amount.meta({ description: 'Null if it cannot be told to dry.' }),
+  dryingSeconds: Amount.meta({ description: 'The drying time left. 0 if the unit is not drying.' }),
+  maxDryingC: Amount.meta({ description: 'Null if PrintRaft cannot start drying in this unit.' }),
 });
 export type FilamentUnit = z.output<typeof FilamentUnit>;
 
@@ -134,23 +140,24 @@ export const PrinterReport = z.object({
     description: "The printer's counter, as the file commands it: before `flow`, and with skipped objects.",
   }),
   filePosition: FilePosition.nullable().meta({
-    description: 'How far it has read the file, if that is plain G-code.',
+    description: 'How far the printer has read the file, if that is plain G-code.',
   }),
   plateIndex: z
     .int()
     .positive()
     .nullable()
-    .meta({ description: 'The plate of a 3MF that it prints, from 1.' }),
+    .meta({ description: 'The plate of a 3MF that is being printed, from 1.' }),
   flow: z.number().positive().nullable().meta({ description: 'The extrusion factor. 1 is 100%.' }),
   skipped: z.array(Text).max(MAX_SKIPPED).meta({
     description: "The objects that the print leaves out, by Klipper's names or by the file's numbers.",
   }),
   toolSlots: z.array(z.int().positive().nullable()).max(MAX_TOOLS).meta({
-    description: "The slot that each of the print's tools feeds from. Empty unless a `mapped` printer tells.",
+    description:
+      "The slot that each of the print's tools feeds from. Empty unless a `mapped` printer reports it.",
   }),
   complaints: z.array(Complaint).max(MAX_COMPLAINTS).nullable().meta({
     description:
-      'The latest distinct complaints during the print in `file`, oldest first. Null if no console is being read.',
+      'The latest distinct console errors during the print in `file`, oldest first. Null if no console is being read.',
   }),
   emptyTools: z.array(z.int().nonnegative()).max(MAX_TOOLS).meta({
     description: 'The tools whose enabled sensor detects no filament, counted from 0.',
@@ -233,10 +240,13 @@ export type WatchProblem = (typeof WATCH_PROBLEMS)[number];
 export const Watch = z.object({
   state: z.enum(['watching', 'waiting', 'alarm', ...WATCH_PROBLEMS]).meta({
     description:
-      '`waiting` lasts until the first score, and while the printer heats or is paused. `alarm` is one that is not recorded yet.',
+      '`waiting` lasts until the first score, and while the printer heats or is paused. `alarm` means that an alarm is not recorded yet.',
   }),
   detectorProblem: DetectorProblem.nullable(),
-  everySeconds: z.number().positive().meta({ description: 'The time between its last two checks.' }),
+  everySeconds: z
+    .number()
+    .positive()
+    .meta({ description: "The time between the detector's last two checks." }),
 });
 export type Watch = z.output<typeof Watch>;
 
@@ -246,7 +256,7 @@ export const ConnectionStatus = z.object({
   camera: z.boolean(),
   cameraObstacle: z.enum(['liveViewOff', 'unsupported']).nullable().meta({
     description:
-      "Why its camera cannot be shown: it is switched off in the printer's settings, or its protocol is not supported.",
+      "Why the camera cannot be shown: it is switched off in the printer's settings, or its protocol is not supported.",
   }),
   simulated: z.boolean(),
   newAddress: NewAddress.nullish().meta({
@@ -286,7 +296,7 @@ export const PrinterStatus = PrinterReport.extend({
     description: 'When this workstation saw `state` change, in epoch milliseconds. Absent if it has not.',
   }),
   stalled: z.boolean().optional().meta({
-    description: 'Something that it reports, or its silence, has stood in the way of a next print for 20 s.',
+    description: "The printer's reported state, or its silence, has blocked the next print for 20 s.",
   }),
   ...ConnectionStatus.shape,
 });

@@ -27,15 +27,22 @@ const ProfitFigures = z.object({
       '`filament`, `machine` and `energy` are those of the parts that were shipped. `writeOffs` is failures and scrap.',
   }),
   profit: Cost,
-  printSeconds: z.int().meta({ description: 'For the parts that were shipped or written off.' }),
+  printSeconds: z
+    .int()
+    .meta({ description: 'The print time of the parts that were shipped or written off.' }),
   profitPerHour: Cost,
 });
 export type ProfitFigures = z.output<typeof ProfitFigures>;
 
 const ProfitRow = ProfitFigures.extend({
-  id: z.string().nullable().meta({ description: 'Of the product, or of a part that was ordered by itself.' }),
-  name: z.string().meta({ description: 'For a month, such as 2031-03.' }),
-  isStock: z.boolean().meta({ description: 'The row of the failures and scrap that no order bears.' }),
+  id: z
+    .string()
+    .nullable()
+    .meta({ description: 'The ID of the product, or of a part that was ordered by itself.' }),
+  name: z.string().meta({ description: 'A month is written like 2031-03.' }),
+  isStock: z
+    .boolean()
+    .meta({ description: 'True for the row of failures and scrap that are charged to no order.' }),
 });
 export type ProfitRow = z.output<typeof ProfitRow>;
 
@@ -45,9 +52,11 @@ export const ProfitReport = z.object({
   by: z.enum(PROFIT_GROUPINGS),
   currency: z.string(),
   total: ProfitFigures,
-  rows: z.array(ProfitRow).meta({ description: 'Months in their order, and others by profit.' }),
+  rows: z
+    .array(ProfitRow)
+    .meta({ description: 'Months are in date order, and other rows are sorted by profit.' }),
   rowCount: z.int().meta({ description: 'Includes the rows beyond `limit`.' }),
-  missing: z.array(Gap).meta({ description: 'What the figures that are not complete lack.' }),
+  missing: z.array(Gap).meta({ description: 'What is missing from the incomplete figures.' }),
   missingIn: z
     .partialRecord(Gap, z.string())
     .meta({ description: 'For each of `missing`, the id of an order that lacks it, if any does.' }),
@@ -55,11 +64,11 @@ export const ProfitReport = z.object({
     .array(z.object({ currency: z.string(), orders: z.int(), income: Cost, cost: Cost }))
     .meta({
       description:
-        "The orders that are left out of all other figures. Their `cost` is in the shop's currency.",
+        "Orders in other currencies, which all other figures leave out. Their `cost` is in the shop's currency.",
     }),
-  stock: Cost.meta({ description: 'What the printed parts on hand have cost, today and not in the period.' }),
+  stock: Cost.meta({ description: 'The cost of the printed parts on hand today, whatever the period.' }),
   workInProgress: Cost.meta({
-    description: 'What the ended prints for orders and stock have cost whose plates are not cleared yet.',
+    description: 'The cost of ended prints, for orders and stock, whose plates are not cleared yet.',
   }),
 });
 export type ProfitReport = z.output<typeof ProfitReport>;

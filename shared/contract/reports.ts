@@ -71,15 +71,15 @@ export const STOCK_ROW = 'stock';
 const ReportRow = Figures.extend({
   id: z.string().nullable().meta({
     description:
-      'Of the job or printer. Prints without a job are grouped by name. Among customers, `stock` is the stock.',
+      'The ID of the job or printer. Prints without a job are grouped by name. By customer, prints for stock have the ID `stock`.',
   }),
   name: z.string().meta({ description: 'Empty for prints without a person or customer.' }),
 });
 export type ReportRow = z.output<typeof ReportRow>;
 
 const Verdicts = z.object({
-  right: z.int().meta({ description: 'The print had failed.' }),
-  wrong: z.int().meta({ description: 'A person found that all was well.' }),
+  right: z.int().meta({ description: 'Alarms for prints that had really failed.' }),
+  wrong: z.int().meta({ description: 'Alarms that a person found to be false.' }),
   unanswered: z.int(),
 });
 

@@ -62,7 +62,7 @@ const StoreTest = z.object({
   problem: DeliveryProblem.extend({ message: z.string() }).nullable(),
   orders: z
     .array(WaitingOrder)
-    .meta({ description: 'Those that are paid, not shipped and not in PrintRaft.' }),
+    .meta({ description: "The store's orders that are paid, not shipped and not in PrintRaft." }),
 });
 
 export const StoreAction = z.discriminatedUnion('action', [

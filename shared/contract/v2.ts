@@ -41,25 +41,30 @@ export const Print = z
   .object({
     ...SHAPES.prints,
     name: text.meta({
-      description: 'Its part or file, as the screens show it. Empty if the printer gave no name.',
+      description:
+        "The name of the print's part or file, as the screens show it. Empty if the printer gave no name.",
     }),
-    source: Source.nullable().meta({ description: 'The worst source in `usage`. Null while it is running.' }),
+    source: Source.nullable().meta({
+      description: 'The least reliable source in `usage`. Null while the print is running.',
+    }),
     questions: z.array(z.enum(USAGE_QUESTIONS)).meta({ description: 'What a person should check.' }),
   })
   .meta({ id: 'Print' });
 export const LibraryFile = z
   .object({
     ...SHAPES.files,
-    plates: z.array(Plate.extend({ part: text.nullable().meta({ description: 'The part that it makes.' }) })),
+    plates: z.array(
+      Plate.extend({ part: text.nullable().meta({ description: 'The part that the plate makes.' }) }),
+    ),
     part: text
       .nullable()
-      .meta({ description: 'The part of its model or plates. Null if they make several.' }),
+      .meta({ description: "The part that the file's model or plates make. Null if they make several." }),
   })
   .meta({ id: 'File' });
 export const Order = z
   .object({
     ...SHAPES.orders,
-    refundedCents: z.int().meta({ description: 'The `cents` of all its `refunds`.' }),
+    refundedCents: z.int().meta({ description: 'The sum of `cents` in `refunds`.' }),
     ...OrderFigures.partial().shape,
   })
   .meta({
@@ -86,7 +91,7 @@ const Activity = z
     role: Scope.optional().meta({ description: 'The role that was granted to a person or token.' }),
     undoes: text.nullable(),
     converted: z.literal(true).optional().meta({
-      description: 'It came from a backup made before the first release, and cannot be undone.',
+      description: 'The entry came from a backup made before the first release, and cannot be undone.',
     }),
     changes: z
       .array(z.object({ table: z.enum(ENTITY_TABLES), id: text, before: fields, after: fields }))

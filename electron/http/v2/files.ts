@@ -250,8 +250,8 @@ function registerDownloads(app: ZodApp): void {
     config: { permission: 'shop.view' },
     schema: {
       summary:
-        "Download a part's model as a 3MF, arranged with the others that wait to be sliced in its filament.",
-      description: 'Upload the sliced file under any name, and its orders get their jobs.',
+        "Download a part's model as a 3MF, arranged with other models that wait to be sliced in the same filament.",
+      description: 'Upload the sliced file under any name. Jobs are then queued for the orders on the plate.',
       params: IdParams,
       querystring: PlateDownload.strict(),
       response: { 200: mediaResponse(BYTES, Binary), ...problems(404, 422, 507) },

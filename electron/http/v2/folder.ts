@@ -30,7 +30,7 @@ export function registerFolder(app: ZodApp): void {
     schema: {
       summary: 'Watch a folder on this workstation, and queue the plates that are saved there.',
       description:
-        "Not over the LAN. It replaces this workstation's folder, and first reads every file in it.",
+        "Refused over the LAN. Replaces this workstation's watched folder, and first reads every file in the new one.",
       body: WatchRequest,
       response: { 200: FolderStatus, ...problems(422, 504) },
     },

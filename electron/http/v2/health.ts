@@ -17,12 +17,12 @@ const HealthResponse = z.object({
   warnings: z
     .array(
       z.object({
-        workstation: z.string().meta({ description: 'Its name.' }),
+        workstation: z.string().meta({ description: "The workstation's name." }),
         code: z.string().meta({ description: 'Such as `offline`, `backupFailed`, `diskLow` or `diskFull`.' }),
         message: z.string(),
       }),
     )
-    .meta({ description: 'Those of every workstation in the shop.' }),
+    .meta({ description: 'The warnings of every workstation in the shop.' }),
 });
 
 export function registerHealth(app: ZodApp): void {

@@ -18,10 +18,12 @@ export const PartStock = z
     allocated: count('Set aside for orders.'),
     available: count('Free for new orders.'),
     minimum: count('How many should be available.'),
-    isLow: z.boolean().meta({ description: 'Below its minimum, or a bought part that orders lack.' }),
+    isLow: z.boolean().meta({
+      description: 'The stock is below its minimum, or orders need more of a bought part than there is.',
+    }),
     printing: count('On printers for orders or for stock, including plates that wait to be cleared.'),
     queued: count('What waiting jobs for orders or for stock have to make.'),
-    onOrder: count('Of a bought part.'),
+    onOrder: count('For a bought part: how many are ordered from the supplier.'),
   })
   .meta({ id: 'PartStock', description: 'One part in one material and colour.' });
 

@@ -20,7 +20,7 @@ export const PickListQuery = ReadQuery.extend({
     )
     .optional()
     .meta({
-      description: `IDs, separated by commas. By default, the ${MAX_PACKED_ORDERS} most urgent ready ones.`,
+      description: `Order IDs, separated by commas. By default, the ${MAX_PACKED_ORDERS} most urgent ready orders.`,
     }),
 });
 
@@ -35,13 +35,20 @@ export const PickListResponse = z
         name: z.string(),
         sku: z.string().nullable(),
         values: z.array(LineValue).readonly(),
-        quantity: z.int().meta({ description: 'Units. 0 if its `parts` replace returned ones.' }),
+        quantity: z.int().meta({
+          description: 'The number of units. 0 if `parts` are only replacements for returned parts.',
+        }),
         orders: ids,
         parts: z.array(z.object({ ...part, held: z.array(StockEntry).readonly() })),
       }),
     ),
     boughtParts: z
-      .array(z.object({ ...part, short: z.int().meta({ description: 'How many the stock lacks.' }) }))
+      .array(
+        z.object({
+          ...part,
+          short: z.int().meta({ description: 'How many pieces are missing from stock.' }),
+        }),
+      )
       .readonly(),
   })
   .meta({ id: 'PickList' });

@@ -112,7 +112,7 @@ export function registerRecording(app: ZodApp): void {
     config,
     schema: {
       summary: "Start recording a printer's traffic.",
-      description: 'It replaces a finished recording. One that is still running continues unchanged.',
+      description: 'Replaces a finished recording. A running recording continues unchanged.',
       body: z.strictObject({ seconds: RecordingSeconds }),
       ...schema,
     },
@@ -157,7 +157,8 @@ export function registerPrintPictures(app: ZodApp): void {
   app.get('/api/v2/prints/:id/thumbnail', {
     schema: {
       summary: "Get a print's picture.",
-      description: 'It comes from the library, or else from the printer while that has the file.',
+      description:
+        'The picture comes from the library, or else from the printer while it still has the file.',
       params: IdParams,
       response: { 200: mediaResponse('image/*', Binary), ...problems(404) },
     },
@@ -172,7 +173,7 @@ export function registerPrintPictures(app: ZodApp): void {
     schema: {
       summary: "Get the photo that the printer's camera took when the print ended, or raised its alarm.",
       description:
-        "It exists once the print's `photoAt` is set, a few seconds after the end, and until newer photos need its space.",
+        "The photo exists once the print's `photoAt` is set, a few seconds after the end, and until newer photos need the space.",
       params: IdParams,
       querystring: z.object({ of: PhotoOf.default('end') }),
       response: { 200: mediaResponse('image/*', Binary), ...problems(404) },

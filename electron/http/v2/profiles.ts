@@ -33,7 +33,7 @@ const Profile = z.object({
     .nullable()
     .meta({
       description:
-        'Of the test part that a profile from Bambu Studio or OrcaSlicer has to pass. Null for others. It is `noSlicer` until a workstation has found the program, which takes a few seconds at first.',
+        'The result of the test slice that a Bambu Studio or OrcaSlicer profile must pass. Null for other profiles. `noSlicer` until a workstation has found the program, which takes a few seconds at first.',
     }),
 });
 
@@ -101,7 +101,7 @@ export function registerProfiles(app: ZodApp): void {
     schema: {
       summary: 'Slice new parts like a library file from PrusaSlicer, OrcaSlicer or Bambu Studio.',
       description:
-        'It replaces the profile for the same printer model, nozzle and material, once its `test` has passed. Repeating it is safe, and repeats a failed test.',
+        'The new profile replaces the one for the same printer model, nozzle and material, once its `test` has passed. Repeating the request is safe, and retries a failed test.',
       headers: OperatorHeaders,
       body: z.strictObject({ fileId: Id, review: review.default(true) }),
       response: { 201: writeResponseSchema(Profile), ...problems(404, 422, 504) },

@@ -130,7 +130,7 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
     schema: {
       summary: 'List everything that needs a person, worst first.',
       description:
-        'Here, `consistency` defaults to `local`, so that it also answers while the shop is read-only. Questions that your role cannot answer are left out.',
+        'Here, `consistency` defaults to `local`, so the list is available while the shop is read-only. Questions that your role cannot answer are left out.',
       querystring: ReadQuery,
       response: { 200: AttentionList, ...problems() },
     },
@@ -152,7 +152,8 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
     config: OWN_RECORDS,
     schema: {
       summary: 'List the expected finish and lateness of each open job, in queue order.',
-      description: 'It looks 14 days ahead, and assumes that people attend to the printers in staffed hours.',
+      description:
+        'The forecast covers 14 days, and assumes that people attend to the printers in staffed hours.',
       querystring: ReadQuery,
       response: { 200: JobForecasts, ...problems() },
     },

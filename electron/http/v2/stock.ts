@@ -28,7 +28,9 @@ export const Stock = z
     }),
     freeMg: mg.meta({ description: 'Not reserved. Negative if weighing found less than is reserved.' }),
     reorderBelowMg: mg.nullable(),
-    shortMg: mg.meta({ description: 'What waiting jobs lack and this filament is the best match for.' }),
+    shortMg: mg.meta({
+      description: 'The shortfall of the waiting jobs for which this filament is the best match.',
+    }),
     missingMg: mg.meta({
       description: 'Amount to buy: `shortMg`, plus enough to bring `freeMg` up to `reorderBelowMg`.',
     }),
@@ -41,7 +43,7 @@ export const Shortfall = z.object({
   shortMg: mg,
   shade: text
     .optional()
-    .meta({ description: 'The colour of a filament in stock that is another shade of it.' }),
+    .meta({ description: 'The colour of a stocked filament that is another shade of `colour`.' }),
 });
 
 export const Shortage = Shortfall.extend({

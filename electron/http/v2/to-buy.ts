@@ -11,11 +11,14 @@ export const ToBuy = z
     kind: z.enum(['filament', 'part']),
     id: z.string().nullable().meta({ description: 'Null for a filament that the shop has never had.' }),
     name: z.string(),
-    free: z.int().meta({ description: 'What open work leaves of the stock. Negative if it lacks some.' }),
+    free: z.int().meta({
+      description:
+        'The stock that is left after open jobs and orders. Negative if they need more than there is.',
+    }),
     perWeek: z.number().meta({ description: 'The average use in the last four weeks.' }),
     daysLeft: z.int().nullable().meta({ description: 'How long `free` lasts. Null without recent use.' }),
     onOrder: z.int(),
-    packSize: z.int().meta({ description: 'Of a spool or a pack.' }),
+    packSize: z.int().meta({ description: 'The size of one spool or pack.' }),
     packsToOrder: z.int(),
   })
   .meta({ id: 'ToBuy', description: 'Amounts are milligrams of filament, or pieces of a bought part.' });

@@ -43,7 +43,8 @@ export const tokenFields = {
   createdAt: managed(z.number(), { unit: 'epochMs' }),
   createdBy: managed(z.string(), { description: "The creator's name. Empty for the owner." }),
   person: managed(z.string().nullable().default(null), {
-    description: 'Who created it, directly or with another token. Removing them revokes it.',
+    description:
+      'The person who created the token, directly or with another token. Removing that person revokes it.',
   }),
 };
 export type Token = RecordOf<typeof tokenFields>;

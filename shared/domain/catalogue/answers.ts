@@ -21,16 +21,16 @@ import { PLAIN_VARIANT, type Variant } from './variant-schema.ts';
 const ValueAnswer = OptionValueInput.omit({ aliases: true }).extend({
   sameAs: OptionValueInput.shape.value
     .optional()
-    .meta({ description: 'The value that it is another spelling of.' }),
+    .meta({ description: 'An existing value of which this one is another spelling.' }),
   parts: z.array(ProductPart).max(MAX_PRODUCT_PARTS).optional().meta({
     description:
-      'All that one product takes with this value, except what other options choose. By default, the parts that no option chooses.',
+      'The parts of one product with this value, except those that other options choose. By default, the parts that no option chooses.',
   }),
 });
 export type ValueAnswer = z.output<typeof ValueAnswer>;
 
 const OptionAnswer = OptionInput.omit({ aliases: true }).extend({
-  sameAs: OptionName.optional().meta({ description: 'The option that it is another name for.' }),
+  sameAs: OptionName.optional().meta({ description: 'An existing option for which this is another name.' }),
   kind: OptionInput.shape.kind.optional().meta({ description: 'Required for a new option.' }),
   values: z.array(ValueAnswer).max(MAX_OPTION_VALUES).default([]),
 });
@@ -148,10 +148,10 @@ export const answerProduct = command(
   {
     permission: 'jobs.manage',
     summary:
-      'Say what SKUs, options and values in orders mean for a product. The lines that waited for that are queued.',
+      'Say what SKUs, options and values in orders mean for a product. Order lines that waited for the answer are queued.',
   },
   ById.extend({
-    skus: z.array(Sku).max(100).default([]).meta({ description: 'Further SKUs that mean it.' }),
+    skus: z.array(Sku).max(100).default([]).meta({ description: 'Further SKUs for this product.' }),
     options: z.array(OptionAnswer).max(MAX_OPTIONS).default([]),
   }),
   (draft, { id, skus, options }) => {

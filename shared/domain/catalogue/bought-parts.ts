@@ -8,7 +8,9 @@ import { Id } from '../text.ts';
 import { MAX_PRODUCT_PARTS, PartsPerProduct } from './schema.ts';
 
 export const BoughtParts = z
-  .array(z.object({ part: Id, quantity: PartsPerProduct.meta({ description: 'For one product.' }) }))
+  .array(
+    z.object({ part: Id, quantity: PartsPerProduct.meta({ description: 'How many one product takes.' }) }),
+  )
   .max(MAX_PRODUCT_PARTS, `must be at most ${MAX_PRODUCT_PARTS} parts`);
 
 function totalsOf(entries: Iterable<BoughtQuantity>): BoughtQuantity[] {

@@ -33,7 +33,7 @@ import type { OrderLine } from '../orders/schema.ts';
 export const ChoiceInput = z.object({
   part: Id.nullish(),
   fileId: Id.nullish().meta({
-    description: 'Instead of `part`: a sliced file or a model, meaning its part.',
+    description: 'Instead of `part`: a sliced file or a model, whose part is used.',
   }),
   plateIndex: PlateIndex.nullish().meta({ description: 'Counted from 1. By default, the first sliced one.' }),
   material: MaterialName.nullish().meta({ description: "By default, the plate's." }),
@@ -93,9 +93,9 @@ export function resolveChoice(
     colour: null,
   };
   const [choice = uncoloured] = inColours<PartChoice>(libraryOf(draft), [uncoloured], coloursOf(given));
-  const filaments = wantedBy(libraryOf(draft), choice, false).length;
-  if (!awaitsSlicing(libraryOf(draft), choice) && coloursOf(choice).length > filaments)
-    return { code: 'tooManyColours', params: { name: found.part.name, filaments } };
+  const filamentCount = wantedBy(libraryOf(draft), choice, false).length;
+  if (!awaitsSlicing(libraryOf(draft), choice) && coloursOf(choice).length > filamentCount)
+    return { code: 'tooManyColours', params: { name: found.part.name, filaments: filamentCount } };
   return checkChoice(draft, choice, given.weightMg) ?? { choice, name: found.part.name };
 }
 

@@ -29,7 +29,7 @@ import { remainingVariants, resolveVariants, type VariantInput, VariantsInput } 
 import { ImportedListings, MAX_VARIANTS } from './variant-schema.ts';
 
 export const ProductPart = ChoiceInput.extend({
-  quantity: PartsPerProduct.meta({ description: 'For one product.' }),
+  quantity: PartsPerProduct.meta({ description: 'How many one product takes.' }),
   name: Name.optional().meta({ description: 'Renames a part that no product uses yet.' }),
 });
 
@@ -60,7 +60,7 @@ function resolveParts(
 }
 
 const CONTENTS = {
-  boughtParts: BoughtParts.optional().meta({ description: 'They may also be listed among `parts`.' }),
+  boughtParts: BoughtParts.optional().meta({ description: 'Bought parts may also be listed in `parts`.' }),
   options: OptionsInput.optional(),
   variants: VariantsInput.optional(),
   listings: ImportedListings.optional(),
@@ -224,7 +224,7 @@ function setRetired(draft: Draft, id: Id, isRetired: boolean): CommandResult {
 export const retireProduct = command(
   {
     permission: 'jobs.manage',
-    summary: 'Retire a product, which frees its SKUs and ends its minimum stock. Its orders go on.',
+    summary: 'Retire a product, which frees its SKUs and ends its minimum stock. Existing orders continue.',
     sets: ['products.retired'],
   },
   ById,

@@ -33,9 +33,11 @@ export const OptionValueInput = z.object({
   value: line(MAX_OPTION_NAME).meta({ description: value.value.description }),
   aliases: describedLike(value.aliases, upTo(line(MAX_OPTION_NAME), MAX_OPTION_VALUES)),
   skus: describedLike(value.skus, upTo(Sku, MAX_OPTION_VALUES)),
-  colour: Colour.nullish().meta({ description: "By default, the value itself. Null for the parts' own." }),
+  colour: Colour.nullish().meta({
+    description: "By default, the value itself. Null keeps each part's own colour.",
+  }),
   material: MaterialName.nullish().meta({
-    description: "By default, the value itself. Null for the parts' own.",
+    description: "By default, the value itself. Null keeps each part's own material.",
   }),
   parts: describedLike(value.parts, Positions),
   quantity: describedLike(value.quantity, PartsPerProduct),

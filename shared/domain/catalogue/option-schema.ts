@@ -45,11 +45,13 @@ export const ValuesInput = z
   .meta({ description: "What the buyer chose or typed for the product's options." });
 
 export const LineValue = z.strictObject({
-  option: z.string().meta({ description: 'As the store names it. Empty if it gives only the value.' }),
+  option: z
+    .string()
+    .meta({ description: "The option's name in the store. Empty if the store gives only the value." }),
   value: z.string(),
   isText: z.literal(true).optional().meta({
     description:
-      "Present once it is known to be the buyer's text. That is empty if PrintRaft does not have it, and the line then waits.",
+      "Present once the value is known to be the buyer's text. If PrintRaft does not have the text, `value` is empty and the line waits.",
   }),
 });
 export type LineValue = Readonly<z.output<typeof LineValue>>;
@@ -78,27 +80,30 @@ const Positions = z.array(Count).readonly();
 
 /** What one value of an option means. Only the field for the option's kind counts. */
 export const OptionValue = z.strictObject({
-  value: z.string().meta({ description: 'An empty one applies to the lines that have no value.' }),
+  value: z.string().meta({ description: 'An empty value applies to order lines that give none.' }),
   aliases: Texts.meta({ description: 'Other spellings.' }),
   skus: Texts.meta({ description: 'The SKUs that mean the product with this value.' }),
-  colour: z.string().nullable().meta({ description: "Null for the parts' own." }),
-  material: z.string().nullable().meta({ description: "Null for the parts' own." }),
-  parts: Positions.meta({ description: "Those of the option's `parts` that are made." }),
-  quantity: Count.meta({ description: 'Multiplies every part.' }),
-  argument: z.string().nullable().meta({ description: "For the option's `parameter`. Null for `value`." }),
+  colour: z.string().nullable().meta({ description: "Null keeps each part's own colour." }),
+  material: z.string().nullable().meta({ description: "Null keeps each part's own material." }),
+  parts: Positions.meta({ description: "Which of the option's `parts` are made with this value." }),
+  quantity: Count.meta({ description: 'Multiplies the quantity of every part.' }),
+  argument: z
+    .string()
+    .nullable()
+    .meta({ description: "What is passed to the option's `parameter`. Null passes `value`." }),
 });
 export type OptionValue = Readonly<z.output<typeof OptionValue>>;
 
 export const ProductOption = z.strictObject({
   name: z.string(),
-  aliases: Texts.meta({ description: 'Its other names in stores and files.' }),
+  aliases: Texts.meta({ description: "The option's other names in stores and files." }),
   kind: z.enum(OPTION_KINDS),
   parts: Positions.meta({
     description:
-      "Positions in the product's `parts`, from 0: those that it chooses between, or to which its colour, material or text goes. If it is empty, a material or text goes to all, and a colour where a line's does.",
+      "Positions in the product's `parts`, from 0: the parts that the option chooses between, or that get its colour, material or text. If empty, a material or text applies to all parts, and a colour to those that take an order line's colour.",
   }),
   filament: Count.meta({ description: 'The filament that a colour is for. 0 is the main one.' }),
-  parameter: z.string().nullable().meta({ description: 'The parameter of a template that it fills.' }),
+  parameter: z.string().nullable().meta({ description: 'The template parameter that the option fills.' }),
   values: z.array(OptionValue).readonly(),
 });
 export type ProductOption = Readonly<z.output<typeof ProductOption>>;

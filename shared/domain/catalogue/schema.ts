@@ -25,11 +25,11 @@ export const productFields = {
   priceCents: input(Price.nullable().default(null), { unit: 'cents', csv: ['Price'] }),
   minimumStock: input(StockCount.default(0), {
     description:
-      'Jobs of the lowest priority keep parts for this many in stock, in each size and each of its `colours`. A variant may have its own.',
+      'How many products to keep parts in stock for, in each size and each of `colours`. Jobs of the lowest priority print them. A variant may have its own minimum.',
     csv: ['Minimum stock'],
   }),
   labourMinutes: input(Count.max(100_000, 'must be at most 100000').default(0), {
-    description: 'The work by hand that one takes, such as cleaning, assembly and packing.',
+    description: 'The manual work for one product, such as cleaning, assembly and packing.',
     csv: ['Labour (minutes)', 'labor (minutes)'],
   }),
   aliases: input(z.array(Sku).max(MAX_ALIASES, `must be at most ${MAX_ALIASES}`).default([]), {
@@ -38,7 +38,7 @@ export const productFields = {
   }),
   colours: input(z.array(Colour).max(MAX_COLOURS, `must be at most ${MAX_COLOURS}`).default([]), {
     description:
-      "The colours in which it is sold. A line's colour goes to the parts that have none of their own.",
+      "The colours in which the product is sold. An order line's colour applies to the parts that have none of their own.",
     csv: ['Colours', 'colors'],
   }),
   checkPictures: input(z.boolean().default(true), {
@@ -48,7 +48,7 @@ export const productFields = {
   /** Commands set this through `resolveParts`. */
   parts: managed(z.array(PartChoice.extend({ quantity: Count }).readonly()), {
     description:
-      'How many of each part one product takes. Without any, each line waits for a file of its own.',
+      'How many of each part one product takes. If empty, each order line waits for a file of its own.',
   }),
   boughtParts: managed(z.array(BoughtQuantity).default([]), {
     description: 'How many of each bought part one product takes.',
@@ -62,7 +62,7 @@ export const productFields = {
     description: 'The combinations of values that have their own SKU, price, bought parts or minimum stock.',
   }),
   listings: managed(z.array(ImportedListing).default([]), {
-    description: "The stores' listings that have been imported into it.",
+    description: 'The store listings that have been imported into this product.',
   }),
   retired: managed(z.boolean().default(false)),
   createdAt: managed(z.number(), { unit: 'epochMs' }),

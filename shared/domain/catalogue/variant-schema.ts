@@ -13,15 +13,18 @@ export const Variant = z.strictObject({
   values: z
     .array(z.strictObject({ option: z.string(), value: z.string() }).readonly())
     .readonly()
-    .meta({ description: 'One for each option that it names. Size: Large alone stands for every colour.' }),
-  sku: z.string().nullable().meta({ description: 'It means the product with these values.' }),
-  priceCents: Count.nullable().meta({ description: "Null for the product's." }),
+    .meta({
+      description:
+        "The variant's option values. An omitted option matches any value: Size: Large alone covers every colour.",
+    }),
+  sku: z.string().nullable().meta({ description: 'The SKU of the product with these values.' }),
+  priceCents: Count.nullable().meta({ description: "Null uses the product's price." }),
   boughtParts: z
     .array(BoughtQuantity)
     .readonly()
     .nullable()
-    .meta({ description: "Instead of the product's. Null for those." }),
-  minimumStock: Count.nullable().meta({ description: "Null for the product's." }),
+    .meta({ description: "Replaces the product's bought parts. Null uses the product's." }),
+  minimumStock: Count.nullable().meta({ description: "Null uses the product's minimum stock." }),
 });
 export type Variant = Readonly<z.output<typeof Variant>>;
 
@@ -33,9 +36,12 @@ export const PLAIN_VARIANT: Omit<Variant, 'values'> = {
 };
 
 export const ImportedListing = z.strictObject({
-  key: requiredLine(300).meta({ description: 'The store and its name for the listing.' }),
+  key: requiredLine(300).meta({
+    description: 'The kind of store and its key for the listing, such as `shopify:cable-clip`.',
+  }),
   seen: z.string().max(100_000).meta({
-    description: 'Checksums of the options, values and variants that it has had. They are not added again.',
+    description:
+      'Checksums of the options, values and variants that the listing has had. An import does not add them again.',
   }),
 });
 export type ImportedListing = Readonly<z.output<typeof ImportedListing>>;

@@ -34,9 +34,9 @@ const Body = z.object({
   price: z.object(PRICES).keyof(),
   of: Id.optional().meta({
     description:
-      "The filament, spool or bought part, or for a fee the kind of store. For `hourlyRateCents` or `powerWatts`, a printer whose own it is. The shop's settings take none.",
+      "The ID of the filament, spool or bought part, or for a fee the kind of store. For `hourlyRateCents` or `powerWatts`, a printer's ID corrects that printer's own rate. Omit it for a shop setting.",
   }),
-  wrong: z.number().meta({ description: 'As it was entered, in the unit of its field.' }),
+  wrong: z.number().meta({ description: 'The mistyped price, in the unit of its field.' }),
   right: z.number(),
 });
 type Body = z.output<typeof Body>;
@@ -142,8 +142,8 @@ function checkSubject({ price, of }: Body): string | null {
     return FEE_STORES.some((store) => store === of) ? null : `must be one of ${FEE_STORES.join(', ')}`;
   if (price === 'filament' || price === 'spool' || price === 'boughtPart')
     return of === undefined ? 'is required for this price' : null;
-  const mayBePrinters = price === 'hourlyRateCents' || price === 'powerWatts';
-  return of === undefined || mayBePrinters ? null : 'must be left out for this price';
+  const canNamePrinter = price === 'hourlyRateCents' || price === 'powerWatts';
+  return of === undefined || canNamePrinter ? null : 'must be left out for this price';
 }
 
 function checkBody(body: Body, context: z.RefinementCtx): void {
@@ -163,7 +163,7 @@ export const correctPrice = command(
   {
     permission: 'settings.manage',
     summary:
-      'Replace a mistyped price in every print and shipment that was charged it, and in its field if it is still set.',
+      "Correct a mistyped price in every print and shipment that used it, and in the price's field if that still has it.",
     batchable: false,
   },
   Body.superRefine(checkBody),

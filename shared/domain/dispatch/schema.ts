@@ -13,7 +13,9 @@ export const WeeklyHours = z
         .max(7)
         .meta({ description: 'The days on which the period begins. Monday is 1.' }),
       from: TimeOfDay,
-      to: TimeOfDay.meta({ description: 'On the next day, unless it is later than `from`.' }),
+      to: TimeOfDay.meta({
+        description: 'The end of the period. A time that is not later than `from` is on the next day.',
+      }),
     }),
   )
   .max(20, 'must be at most 20');
@@ -44,19 +46,27 @@ export const ObservedBy = z.strictObject({ workstation: z.string().max(64), upti
  */
 export const Confirmation = z.strictObject({
   observedAt: z.number().meta({ description: 'When the printer was last seen, in epoch milliseconds.' }),
-  observedBy: ObservedBy.nullable().meta({ description: 'Who saw it then. Null until the first renewal.' }),
-  usedBy: z.string().nullable().meta({ description: 'The print that it has permitted.' }),
+  observedBy: ObservedBy.nullable().meta({
+    description: 'The workstation that saw the printer then. Null until the confirmation is first renewed.',
+  }),
+  usedBy: z.string().nullable().meta({ description: 'The print that this confirmation allowed to start.' }),
   voided: z.enum(['unobserved', 'restarted', 'controlOff']).nullable(),
-  byEjection: z.literal(true).optional().meta({ description: 'No person has seen the plate.' }),
+  byEjection: z
+    .literal(true)
+    .optional()
+    .meta({ description: 'An ejection confirmed the plate, and no person has seen it.' }),
 });
 export type Confirmation = Readonly<z.output<typeof Confirmation>>;
 
 /** The record that a print from PrintRaft has succeeded on a printer with an experimental driver. */
 export const Trial = z.strictObject({
-  identity: z
+  identity: z.string().nullable().meta({
+    description:
+      'The identity of the printer that made the successful print. The trial counts for no other printer.',
+  }),
+  onlyPrint: z
     .string()
     .nullable()
-    .meta({ description: 'The machine that printed it. It counts for no other.' }),
-  onlyPrint: z.string().nullable().meta({ description: 'That print. Null once a second has succeeded.' }),
+    .meta({ description: 'The only successful print so far. Null once a second has succeeded.' }),
   passed: z.boolean().meta({ description: 'False if a person has since called the only print a failure.' }),
 });

@@ -63,7 +63,7 @@ export type SnippetFault = Readonly<{ problem: (typeof SNIPPET_PROBLEMS)[number]
 /** An edge of the area that a person says is cleared. */
 const areaEdge = (description: string, header: string) =>
   input(z.int().min(0, 'must not be negative').max(10_000).nullable().default(null), {
-    description: `With \`clears: area\`, its ${description}. Null is the bed's edge.`,
+    description: `With \`clears: area\`, the area's ${description}. Null is the bed's edge.`,
     csv: [header],
   });
 
@@ -73,7 +73,7 @@ export const printerEjectionFields = {
     csv: ['Self-clearing'],
   }),
   maxEjectHeightMm: input(Length.nullable().default(null), {
-    description: 'The tallest part that it can eject. Null means any.',
+    description: 'The tallest part that the printer can eject. Null means any.',
     csv: ['Tallest part (mm)'],
   }),
   maxCycles: input(Interval.default(10), {
@@ -81,7 +81,8 @@ export const printerEjectionFields = {
     csv: ['Cycle limit'],
   }),
   stackSize: input(Interval.nullable().default(null), {
-    description: 'How many spare plates its plate changer holds. Null if it has none. See `printer.refill`.',
+    description:
+      "How many spare plates the printer's plate changer holds. Null without a changer. See `printer.refill`.",
     csv: ['Plate stack'],
   }),
   ejectSnippet: input(Snippet.default(''), {
@@ -95,7 +96,7 @@ export const printerEjectionFields = {
   }),
   clears: input(z.enum(['plate', 'area', 'assumed']).nullable().default(null), {
     description:
-      'What an ejection clears whose path cannot be followed, such as a macro or a plate changer. With null, a person clears the plate. `assumed` counts as `plate` until a person answers. An edit of `ejectSnippet` that leaves this out resets it.',
+      'What is cleared by an ejection whose moves PrintRaft cannot trace, such as a macro or a plate changer. With null, a person clears the plate. `assumed` counts as `plate` until a person answers. Editing `ejectSnippet` without this field resets it.',
     csv: ['Clears'],
   }),
   clearsFromXMm: areaEdge('lowest X', 'Clears from X (mm)'),
@@ -112,7 +113,8 @@ export const printerEjectionFields = {
       .strictObject({ file: Count.nullable(), snippet: Count.nullable() })
       .default({ file: null, snippet: null }),
     {
-      description: 'How long recent ejections took, by what ejected the part. Null until one has been timed.',
+      description:
+        "How long recent ejections took, by the file's own G-code and by the snippet. Each is null until one has been timed.",
       derived: true,
     },
   ),
@@ -158,16 +160,19 @@ export const Ejection = z.strictObject({
   maxHeightMm: z
     .number()
     .optional()
-    .meta({ description: "The printer's height, which limits the lift. Dropped at the end." }),
+    .meta({ description: "The printer's height, which limits the lift. Removed when the print ends." }),
   macros: KnownCommands.optional().meta({
-    description: "The printer's macros, which decide where the text goes. Dropped at the end.",
+    description:
+      "The printer's macros, which decide where `addedText` is inserted. Removed when the print ends.",
   }),
   /**
    * Once set, this is never reset, so changing a setting in mid-print cannot make the ejection count as
    * clearing the plate.
    */
   obstacle: Obstacle.nullable().meta({ description: 'Why a person has to clear the plate.' }),
-  cleared: z.boolean().meta({ description: 'Its ending has counted as a confirmation of the plate.' }),
+  cleared: z
+    .boolean()
+    .meta({ description: 'The end of this print has counted as confirming that the plate is clear.' }),
 });
 export type Ejection = Readonly<z.output<typeof Ejection>>;
 

@@ -89,7 +89,9 @@ export const markFilamentOrdered = command(
     summary: 'Say how many spools of a filament are on their way from the supplier.',
     sets: ['filaments.ordered'],
   },
-  ById.extend({ spools: StockCount.meta({ description: 'All that have not arrived yet. 0 for none.' }) }),
+  ById.extend({
+    spools: StockCount.meta({ description: 'All ordered spools that have not arrived yet. 0 for none.' }),
+  }),
   (draft, { id, spools }, { at }) =>
     edit(draft, 'filaments', id, { ordered: spools === 0 ? null : { spools, at } }),
 );

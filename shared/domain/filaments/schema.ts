@@ -79,7 +79,7 @@ export const filamentFields = {
     description: 'The last order from the supplier. Spools that are added after it count as arrived.',
   }),
   spoolman: managed(FilamentExtras.default(NEW_FILAMENT), {
-    description: 'What only Spoolman clients use.',
+    description: 'Fields that only Spoolman clients use.',
     derived: true,
   }),
   createdAt: managed(z.number(), {

@@ -8,7 +8,7 @@ import { FileName, Sha256 } from './schema.ts';
  * and never reads it.
  */
 export const Attachment = z.object({
-  id: Sha256.meta({ description: 'The SHA-256 hash of its contents.' }),
+  id: Sha256.meta({ description: "The SHA-256 hash of the file's contents." }),
   name: FileName,
 });
 export type Attachment = Readonly<z.output<typeof Attachment>>;
@@ -17,7 +17,7 @@ const MAX_ATTACHMENTS = 200;
 export const Attachments = z
   .array(Attachment)
   .max(MAX_ATTACHMENTS, `must be at most ${MAX_ATTACHMENTS} files`)
-  .meta({ description: 'All its attachments. Upload a new one to `/api/v2/attachments` first.' });
+  .meta({ description: "All of the order's attachments. Upload a new one to `/api/v2/attachments` first." });
 
 export const attachedFileFields = {
   id: managed(z.string()),

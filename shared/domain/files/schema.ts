@@ -185,7 +185,7 @@ export type Mesh = z.output<typeof Mesh>;
 export const FileMetadata = z.strictObject({
   format: z
     .enum([...FILE_FORMATS, ...MODEL_FORMATS, 'zip'])
-    .meta({ description: "A `zip` is a template's." }),
+    .meta({ description: "A `zip` holds a template's fonts, pictures and libraries." }),
   slicer: requiredLine(80).nullable(),
   slicerVersion: requiredLine(80).nullable(),
   /** The printer model as the slicer names it, such as `MK4IS` or `Bambu Lab P1S`. */
@@ -227,7 +227,7 @@ export const fileFields = {
   tags: input(Tags.default([])),
   ejects: input(z.boolean().default(false), {
     description:
-      'Every plate ends by ejecting its part or changing the build plate, so it never gets a snippet.',
+      'Every plate ends by ejecting its part or changing the build plate, so no `ejectSnippet` is added.',
   }),
   acceptedAsWhole: input(z.boolean().default(false), {
     description:
@@ -250,12 +250,12 @@ export const fileFields = {
 
   inheritsEjection: managed(z.boolean().default(false), {
     description:
-      'PrintRaft sliced it with a profile that ejects, so it clears only what its printer is said to.',
+      "PrintRaft sliced the file with a profile that ejects, so the printer's `clears` decides which area counts as cleared.",
     derived: true,
   }),
   approvedVersions: managed(z.array(z.string()).default([]), {
     description:
-      'For a profile of Bambu Studio or OrcaSlicer: the versions whose first plate a person has approved.',
+      'For a Bambu Studio or OrcaSlicer profile: the slicer versions whose first plate a person has approved.',
   }),
   holders: managed(z.array(z.string()).default([]), {
     description: 'The IDs of the workstations that have a verified copy on disk.',
@@ -267,7 +267,7 @@ export const fileFields = {
   }),
   senders: managed(z.array(z.strictObject({ id: z.string(), name: FileName, at: z.number() })).default([]), {
     description:
-      'The submitters who have sent these contents, with their name for them and when they last did.',
+      'The submitters who have uploaded this file, each with their file name and the time of their last upload.',
     derived: true,
   }),
   createdAt: managed(z.number(), { unit: 'epochMs' }),

@@ -19,21 +19,21 @@ export type FolderProblem = z.output<typeof FolderProblem>;
 
 /** A file in the folder that cannot go into the library. */
 export const RejectedFile = z.object({
-  id: Sha256.meta({ description: 'For `folder.dismiss`.' }),
+  id: Sha256.meta({ description: 'The id to send with `folder.dismiss`.' }),
   name: requiredLine(255),
   reason: z.enum(['incomplete', 'unsupported', 'unreadable', 'badName', 'tooLarge', 'diskFull']),
 });
 export type RejectedFile = z.output<typeof RejectedFile>;
 
 export const watchedFolderFields = {
-  id: managed(z.string(), { description: 'The ID of the workstation that watches it.' }),
+  id: managed(z.string(), { description: 'The ID of the workstation that watches the folder.' }),
   path: managed(z.string(), { description: 'An absolute path on that workstation.' }),
   includeExisting: managed(z.boolean().default(false), {
     description: 'Whether files that were there before the folder was chosen are queued too.',
   }),
   problem: managed(FolderProblem.nullable().default(null)),
   skipped: managed(Count.default(0), {
-    description: 'How many files are left alone because they were there before.',
+    description: 'How many files are skipped because they were there before the folder was chosen.',
   }),
   rejected: managed(z.array(RejectedFile).default([])),
 };

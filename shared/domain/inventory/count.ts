@@ -23,7 +23,7 @@ const Count = ById.extend({
   }),
   ...ChoiceInput.pick({ material: true, colour: true, colours: true }).shape,
   madeOf: MadeOfInput.optional().meta({
-    description: "Instead of `material` and `colour`: exactly one entry of the part's stock.",
+    description: "Instead of `material` and `colour`: identifies one entry of the part's stock exactly.",
   }),
 });
 

@@ -57,7 +57,7 @@ const JobEdit = editSchema(jobViewFields).extend({
   materials: MaterialsInput.optional(),
   anyColour: z.boolean().nullable().optional().meta({
     description:
-      "True lets the next copy start in any colour, which the rest then keep. False requires the job's colours. Null follows the shop's setting.",
+      "True lets the next copy start in any colour, and later copies keep that colour. False requires the job's colours. Null follows the shop's setting.",
   }),
 });
 
@@ -83,7 +83,7 @@ const NewJob = createSchema(jobViewFields)
     orderDueAt: Timestamp.nullable().optional().meta({ description: 'The date to sort by, if not `dueAt`.' }),
     awaitedPart: Id.optional().meta({
       description:
-        'For imports: the part of a job whose file is not in the library. It gets the file once that is added.',
+        'For imports: the part of a job whose file is not in the library. The job gets the file once that is added.',
     }),
     anyway: z.boolean().optional().meta({
       description: 'Reserves the assigned spools even if that leaves jobs ahead of this one short.',

@@ -30,7 +30,8 @@ export const JobMaterial = z.strictObject({
     description: 'Similar colours that will not do, because the part is also sold in them.',
   }),
   position: Count.optional().meta({
-    description: 'For an order or for stock in several colours: which of them it prints, from 0.',
+    description:
+      'For an order or for stock in several colours: which of those colours this material prints, from 0.',
   }),
   weightMg: Count.meta({ description: 'Needed for one copy.' }),
   spool: z.string().nullable().meta({ description: 'The assigned spool. Null accepts any that matches.' }),
@@ -81,7 +82,7 @@ const figureFields = {
     csv: ['Estimate (s)', 'estimate', 'estimate_s', 'estimate_seconds'],
   }),
   partsPerPlate: input(Parts.default(1), {
-    description: "For a job with a `part`, it repeats the quantity of the job's plate.",
+    description: "For a job with a `part`, this repeats the quantity of the job's plate.",
     lockedWhen: 'printing',
     csv: ['Parts per plate'],
   }),
@@ -154,7 +155,7 @@ export const jobFields = {
   }),
   askedColours: managed(z.array(AskedColour).default([]), {
     description:
-      'For each material that now requires the colour of the first copy, what it asked for before.',
+      'The colours that were originally asked for, for each material that must now match the first copy.',
   }),
   /** The bed surface. Read it with `bedSurfaceOf`. */
   plate: input(requiredLine(40).nullable().default(null), { lockedWhen: 'printing', csv: ['Plate'] }),
@@ -170,25 +171,25 @@ export const jobFields = {
   }),
   part: input(Id.nullable().default(null), {
     description:
-      "What it makes. Each printer gets its own plate of the part. A `fileId` means that plate's part.",
+      "The part that the job makes. Each printer uses its own plate of the part. A `fileId` selects that plate's part.",
     lockedWhen: 'printing',
   }),
   figures: managed(z.strictObject(storedShape(figureFields)).partial().default({}), {
     description:
-      'The plate that `materials` are for, and the figures that differ from its own. Once the job has ended, all of them.',
+      "The plate that `materials` are for, and the job's figures that differ from that plate's. An ended job has all its figures here.",
     derived: true,
   }),
   namedPlate: managed(FilePlate.readonly().nullable().default(null), {
     description:
-      'The plate by which the part was named, if any. The job follows if that moves to another part.',
+      'The plate that was given to select the part, if any. If that plate moves to another part, so does the job.',
     derived: true,
   }),
 
   order: managed(z.string().nullable().default(null), {
-    description: 'The order that it prints for, if any.',
+    description: 'The order that the job prints for, if any.',
   }),
   stockKey: managed(z.string().nullable().default(null), {
-    description: 'The material and colour whose minimum stock it prints, if any.',
+    description: 'The material and colour whose minimum stock the job refills, if any.',
   }),
 
   submittedBy: managed(z.string().nullable().default(null), {
@@ -211,7 +212,7 @@ export const jobFields = {
 
   held: managed(z.boolean().default(false), { csv: ['On hold', 'held', 'hold'] }),
   heldBy: managed(z.string().nullable().default(null), {
-    description: 'The stopped print that a person did not want repeated, if that is why it is on hold.',
+    description: 'The stopped print that a person did not want repeated, if that is why the job is on hold.',
   }),
   status: managed(z.enum(JOB_STATUSES).default('Queued'), { csv: ['Status'] }),
   /** Number of finished copies. */
@@ -230,12 +231,12 @@ export const jobFields = {
   goodParts: managed(Count.default(0), { derived: true, csv: ['Good parts'] }),
   coveredParts: managed(Count.default(0), {
     description:
-      "For an order or for stock: how many of its `parts` come from other jobs' plates, so that it does not print them.",
+      "For an order or for stock: how many of `parts` come from other jobs' plates, so that this job does not print them.",
     derived: true,
   }),
   coveredBy: managed(z.array(z.string()).default([]), {
     description:
-      "The prints that it waits for, besides its own running ones: other jobs', and those that have yet to be cleared.",
+      "The prints that the job waits for, besides its own running ones: other jobs' prints, and prints whose plates are not cleared yet.",
     derived: true,
   }),
   rejectedParts: managed(Count.default(0), { csv: ['Rejected parts'], exportOnly: true }),
@@ -260,7 +261,7 @@ export const jobFields = {
   }),
   handedOverAt: managed(z.number().nullable().default(null), {
     unit: 'epochMs',
-    description: 'When its parts were last collected, in epoch milliseconds. Null for a job of an order.',
+    description: "When the job's parts were last collected, in epoch milliseconds. Null for an order's job.",
   }),
 };
 

@@ -28,9 +28,12 @@ export const TrayFacts = z.object({
   slot: z.int().min(1).meta({ description: "Counts from 1, like a printer's slots." }),
   label: Text,
   external: z.boolean().meta({ description: 'A spool holder that bypasses the filament changer.' }),
-  loaded: z.boolean().nullable().meta({ description: 'Whether it holds filament. Null without a sensor.' }),
+  loaded: z
+    .boolean()
+    .nullable()
+    .meta({ description: 'Whether the tray holds filament. Null without a sensor.' }),
   material: Text.nullable().meta({
-    description: 'Null if the tray is empty or its filament is undescribed.',
+    description: 'Null if the tray is empty or does not report its material.',
   }),
   colourHex: Text.nullable(),
   profileId: Text.nullable().meta({ description: "The maker's filament profile, such as GFA00." }),
@@ -39,7 +42,7 @@ export const TrayFacts = z.object({
     .array(z.int().nonnegative())
     .max(16)
     .nullable()
-    .meta({ description: "The nozzles that it can feed, as indexes into the report's `nozzles`." }),
+    .meta({ description: "The nozzles that the tray can feed, as indexes into the report's `nozzles`." }),
 });
 export type TrayFacts = z.output<typeof TrayFacts>;
 
@@ -51,7 +54,8 @@ export const UnknownPart = z.enum(['model', 'changer']);
  */
 export const Machine = z.object({
   nozzles: z.array(Nozzle).max(16).meta({
-    description: 'One for each extruder, in the printer’s order, and those that it can take from a rack.',
+    description:
+      'One for each extruder, in the printer’s order, and any that the printer can take from a rack.',
   }),
   trays: z.array(TrayFacts).max(40),
   toolMapping: z.enum(['fixed', 'mapped']).meta({
@@ -101,7 +105,10 @@ export const PrinterFault = z.object({
   finding: CameraFinding.optional().meta({
     description: "What the printer's own camera or sensors detected.",
   }),
-  past: z.literal(true).optional().meta({ description: 'It is over, and only explains the last print.' }),
+  past: z
+    .literal(true)
+    .optional()
+    .meta({ description: 'The fault is over, and only explains how the last print ended.' }),
 });
 export type PrinterFault = z.output<typeof PrinterFault>;
 
@@ -109,12 +116,20 @@ export const MAX_MACS = 8;
 
 /** What distinguishes printers that have the same identity. Each may be unknown, and each can change. */
 export const Marks = z.strictObject({
-  name: reportedText().nullable().meta({ description: 'Its host name, or else the name that it was given.' }),
-  board: reportedText().nullable().meta({ description: "The serial number of its computer's processor." }),
-  macs: z.array(reportedText()).max(MAX_MACS).readonly().meta({ description: 'Its MAC addresses.' }),
+  name: reportedText()
+    .nullable()
+    .meta({ description: "The printer's host name, or else the name that it was given." }),
+  board: reportedText()
+    .nullable()
+    .meta({ description: "The serial number of the processor in the printer's computer." }),
+  macs: z
+    .array(reportedText())
+    .max(MAX_MACS)
+    .readonly()
+    .meta({ description: "The MAC addresses of the printer's computer." }),
   instance: reportedText()
     .nullable()
-    .meta({ description: 'Which of several servers on that computer it is.' }),
+    .meta({ description: 'Tells apart several printer servers on one computer.' }),
 });
 export type Marks = Readonly<z.output<typeof Marks>>;
 
@@ -132,6 +147,6 @@ export const Complaint = z.object({
     .number()
     .nonnegative()
     .nullable()
-    .meta({ description: 'The `filePosition` when it last appeared, which may lag a little.' }),
+    .meta({ description: 'The `filePosition` when the message last appeared, which may lag a little.' }),
 });
 export type Complaint = z.output<typeof Complaint>;

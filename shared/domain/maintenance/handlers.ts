@@ -21,8 +21,8 @@ export const createTask = command(
   { permission: 'printers.manage', summary: 'Add a maintenance task to a printer.' },
   createSchema(taskFields).extend({
     printer: Id,
-    sinceAt: Timestamp.optional().meta({ description: 'When it was last done. The default is now.' }),
-    usedSeconds: Count.default(0).meta({ description: 'Print time since it was last done.' }),
+    sinceAt: Timestamp.optional().meta({ description: 'When the task was last done. The default is now.' }),
+    usedSeconds: Count.default(0).meta({ description: 'Print time since the task was last done.' }),
   }),
   (draft, { id: requestedId, sinceAt, usedSeconds, ...fields }, { at }) => {
     if (requestedId !== undefined && draft.isTaken('tasks', requestedId))
@@ -58,7 +58,7 @@ export const completeTask = command(
     sinceAt: z
       .number()
       .optional()
-      .meta({ description: "The task's `sinceAt`. Refused if it was done since." }),
+      .meta({ description: "The task's `sinceAt` as you saw it. Refused if the task has been done since." }),
   }),
   (draft, { id, note, sinceAt }, { at, actor: { operator } }) => {
     const task = draft.get('tasks', id);

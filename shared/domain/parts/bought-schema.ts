@@ -9,9 +9,13 @@ export const boughtFields = {
   stock: input(StockCount.default(0), {
     description: 'On hand, including those for open orders. Negative if more were shipped than were counted.',
   }),
-  reorderBelow: input(StockCount.default(0), { description: 'The least stock to keep beyond open orders.' }),
+  reorderBelow: input(StockCount.default(0), {
+    description: 'The minimum stock to keep beyond what open orders need.',
+  }),
   onOrder: input(StockCount.default(0), { description: 'Ordered from the supplier, and not received yet.' }),
-  retired: input(z.boolean().default(false), { description: 'It is no longer offered, or listed to buy.' }),
+  retired: input(z.boolean().default(false), {
+    description: 'The part is no longer offered, or listed to buy.',
+  }),
 };
 
 export const Bought = z.strictObject({ ...storedShape(boughtFields), stock: z.int() });

@@ -42,12 +42,12 @@ export function partsKeeping(parts: readonly Part[], chosen?: readonly Id[]): Pa
 export const deleteFile = command(
   {
     permission: 'files.manage',
-    summary: 'Permanently delete a library file, unless open work needs it and no other plate can do that.',
+    summary: 'Permanently delete a library file, unless open work needs it and has no other plate to use.',
   },
   ById.extend({
     parts: z.array(Id).max(MAX_DELETED_PARTS, `must be at most ${MAX_DELETED_PARTS}`).optional().meta({
       description:
-        'If several people have sent these contents, only those who have one of these parts lose them.',
+        'If several people have uploaded this file, deletes it only for the owners of these parts.',
     }),
   }),
   (draft, { id, parts: chosen }) => {

@@ -93,7 +93,7 @@ export const editFile = command(
   {
     permission: 'files.manage',
     summary:
-      'Rename a library file, change its folder or tags, or mark it as complete, as ejecting its part or as a profile.',
+      'Rename a library file, or change its folder, its tags, or whether it is complete, ejects its parts or is a slicing profile.',
   },
   editSchema(fileFields),
   (draft, { id, ...fields }) => {

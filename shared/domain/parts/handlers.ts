@@ -174,7 +174,7 @@ export const createPart = command(
   {
     permission: 'jobs.submit',
     summary:
-      'Add a part, and take its plates from the parts that had them. One that loses all its plates is merged into it.',
+      'Add a part. Its plates move to it from other parts, and a part that loses all its plates is merged into the new one.',
   },
   createSchema(partFields)
     .omit({ distinct: true })
@@ -208,7 +208,7 @@ export const createPart = command(
 export const editPart = command(
   {
     permission: 'jobs.submit',
-    summary: 'Rename a part, say that it is not one with a similar name, or update a bought one.',
+    summary: 'Rename a part, mark it as distinct from one with a similar name, or update a bought part.',
   },
   editSchema(partFields).extend({ bought: EditedBought.nullish() }),
   (draft, { id, bought, ...fields }) => {
@@ -237,16 +237,18 @@ export const receivePart = command(
 export const setPlate = command(
   {
     permission: 'jobs.submit',
-    summary: 'Add a plate to a part, say how many it makes, or make it the revision of another.',
+    summary:
+      'Add a plate to a part, set how many parts the plate makes, or make it the revision of another plate.',
     sets: ['parts.plates'],
   },
   DescribedPlate.extend({
     id: Id,
     replaces: PlateInput.optional().meta({
-      description: 'A plate of the part. Waiting copies use the new one. For another shape, use `revise`.',
+      description:
+        'The plate of this part to replace. Waiting copies use the new plate. For another shape, use `revise`.',
     }),
     sameShape: z.boolean().default(false).meta({
-      description: 'It makes the same shape as the plate that it replaces, so Today does not ask.',
+      description: 'The new plate makes the same shape as the one that it replaces, so Today does not ask.',
     }),
   }),
   (draft, { id, replaces, sameShape, ...given }) => {

@@ -19,7 +19,9 @@ export const Lot = z.strictObject({
   print: z.string().nullable().meta({ description: 'Null for parts that were only counted or imported.' }),
   member: Count.optional().meta({ description: "For a mixed plate, a position in the print's `members`." }),
   quantity: z.int(),
-  unitCost: PrintCost.optional().meta({ description: 'Of imported parts, whose print stayed behind.' }),
+  unitCost: PrintCost.optional().meta({
+    description: 'The cost of one imported part, whose print was not imported.',
+  }),
 });
 export type Lot = Readonly<z.output<typeof Lot>>;
 
@@ -30,7 +32,7 @@ export type Lots = readonly Lot[];
 export const ChargedTo = z
   .strictObject({ order: z.string(), line: Count })
   .nullable()
-  .meta({ description: 'The order line that bears a write-off. Null if the stock does.' });
+  .meta({ description: 'The order line that a write-off is charged to. Null if it is charged to stock.' });
 export type ChargedTo = Readonly<z.output<typeof ChargedTo>>;
 
 export const Adjustment = z.strictObject({

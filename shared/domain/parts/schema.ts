@@ -28,8 +28,8 @@ export const refOf = ({ fileId, plateIndex }: FilePlate): FilePlate => ({ fileId
 export const SIDES = ['bottom', 'top', 'front', 'back', 'left', 'right'] as const;
 
 export const SliceSettings = z.strictObject({
-  supports: z.boolean().nullable().meta({ description: "Null for the profile's." }),
-  infillPercent: z.int().min(0).max(100).nullable().meta({ description: "Null for the profile's." }),
+  supports: z.boolean().nullable().meta({ description: "Null uses the profile's setting." }),
+  infillPercent: z.int().min(0).max(100).nullable().meta({ description: "Null uses the profile's setting." }),
   scalePercent: z.number().min(0.1).max(100_000).meta({ description: '2540 for a model drawn in inches.' }),
   down: z.enum(SIDES).meta({ description: 'The side that lies on the bed.' }),
 });
@@ -54,17 +54,17 @@ export const PartModel = z.strictObject({
   fileId: Sha256,
   meshId: Sha256.nullable().meta({
     description:
-      'The file with its triangles: the same one, or the conversion of a STEP file once there is one.',
+      "The file with the model's triangles: `fileId` itself, or a STEP file's conversion once there is one.",
   }),
   settings: SliceSettings,
   reviewed: z.boolean().meta({ description: 'A person has approved a slice with these settings.' }),
   doubts: ModelDoubts.optional().meta({
     description:
-      'Present if it was made from a template and looks wrong, so that a person has to approve it.',
+      'Present if the model was made from a template and looks wrong, so that a person has to approve it.',
   }),
   withdrawn: z.literal(true).optional().meta({
     description:
-      'It is the old design, since another scale has a new version without a model. It is not sliced.',
+      'The model is outdated and is not sliced: the same design at another scale was revised with plates, which cannot be scaled.',
   }),
 });
 export type PartModel = Readonly<z.output<typeof PartModel>>;
@@ -78,24 +78,24 @@ export const MAX_SLICER_WARNINGS = 5;
 /** How PrintRaft sliced a plate from its part's model. */
 export const Slice = z.strictObject({
   profile: Sha256,
-  source: requiredLine(200).meta({ description: 'The model and its settings at the time.' }),
-  isFull: z.boolean().meta({ description: 'No further copy fits.' }),
+  source: requiredLine(200).meta({ description: 'Identifies the model and the settings that were sliced.' }),
+  isFull: z.boolean().meta({ description: 'No further copy fits on the plate.' }),
   area: z
     .strictObject({ minX: z.number(), maxX: z.number(), minY: z.number(), maxY: z.number() })
     .nullable()
     .optional()
     .meta({
       description:
-        'The part of the bed that its printers clear, in mm, or null for all of it. Absent if it was never checked against the bed.',
+        "The area of the bed that the profile's printers clear, in mm, or null for the whole bed. Absent if the plate was never checked against the bed.",
     }),
   standsAlone: z.literal(true).optional().meta({
     description:
-      'Its profile prints one object after another, or a vase, so it is not mixed with other models.',
+      'The profile prints one object after another, or in vase mode, so the model shares no plate with others.',
   }),
   needsReview: z.boolean(),
   isUnproven: z.literal(true).optional().meta({
     description:
-      'Nobody has approved a plate of its profile and slicer version yet, so it waits even if its model is approved.',
+      'Nobody has approved a plate from this profile and slicer version yet, so the plate needs approval even if its model has it.',
   }),
   warnings: z
     .array(requiredLine(500))
@@ -108,29 +108,40 @@ export const WHOLE_SHARE = 1_000_000;
 
 /** A part's place on a mixed plate: its objects, its share of the filament and the plate's state. */
 export const Member = z.strictObject({
-  objects: z.array(z.string()).readonly().meta({ description: 'The names of its copies.' }),
-  share: Count.meta({ description: "Of the plate's filament, in millionths." }),
-  source: z.string().meta({ description: 'The model and its settings at the time.' }),
+  objects: z
+    .array(z.string())
+    .readonly()
+    .meta({ description: "The names of this part's objects on the plate." }),
+  share: Count.meta({ description: "This part's share of the plate's filament, in millionths." }),
+  source: z.string().meta({ description: 'Identifies the model and the settings that were sliced.' }),
   isAutomatic: z.boolean().meta({ description: 'PrintRaft has sliced the plate.' }),
   state: z.enum(['open', 'started', 'withdrawn']).meta({
-    description: 'It is `started` until it is cleared, and `withdrawn` once too little of it is wanted.',
+    description:
+      'The plate is `started` until it is cleared, and `withdrawn` once too few of its parts are wanted.',
   }),
-  jobs: z.array(z.string()).readonly().meta({ description: 'The jobs that its copies are for.' }),
-  heldBy: z.string().nullable().meta({ description: "Any member's job that is held or awaits approval." }),
+  jobs: z.array(z.string()).readonly().meta({ description: "The jobs that this part's copies are for." }),
+  heldBy: z
+    .string()
+    .nullable()
+    .meta({ description: 'A job on this plate, for any of its parts, that is held or awaits approval.' }),
 });
 export type Member = Readonly<z.output<typeof Member>>;
 
 export const PartPlate = FilePlate.extend({
   quantity: Count.meta({ description: 'How many of the part one print makes.' }),
   quantityFrom: z.enum(['guess', 'file', 'person']),
-  weightMg: Count.nullable().meta({ description: 'From a person, for a file that does not state it.' }),
-  replacedBy: FilePlate.nullable().meta({ description: 'Its revision. A replaced plate is not printed.' }),
+  weightMg: Count.nullable().meta({
+    description: 'The weight that a person entered, for a file that does not state it.',
+  }),
+  replacedBy: FilePlate.nullable().meta({
+    description: "The plate's revision. A replaced plate is not printed.",
+  }),
   slice: Slice.optional(),
   member: Member.optional().meta({
-    description: 'Present if the plate is mixed. It then serves only orders.',
+    description: 'Present if the plate is shared by several parts. Such a plate is printed only for orders.',
   }),
   mayBeNewVersion: z.literal(true).optional().meta({
-    description: 'It has replaced a plate, and nobody has said yet whether it makes the same shape.',
+    description: 'The plate has replaced another, and nobody has said yet whether it makes the same shape.',
   }),
 }).readonly();
 export type PartPlate = z.output<typeof PartPlate>;
@@ -149,20 +160,24 @@ export const StockEntry = MadeOf.extend({ quantity: Count }).readonly();
 export type StockEntry = z.output<typeof StockEntry>;
 
 export const Personal = z.strictObject({
-  of: z.string().nullable().meta({ description: "The product's part that it stands for, if any." }),
-  position: Count.meta({ description: "Of that part in the product's `parts`." }),
-  isRendered: z.boolean().meta({ description: "Its model was made from that part's template." }),
+  of: z
+    .string()
+    .nullable()
+    .meta({ description: "The product's part that this personalised part stands for, if any." }),
+  position: Count.meta({ description: "The position of that part in the product's `parts`." }),
+  isRendered: z.boolean().meta({ description: 'The model was made from the template of the part in `of`.' }),
 });
 
 export const partFields = {
   id: managed(z.string()),
   name: input(Name, { csv: ['Name'] }),
   distinct: input(z.boolean().default(false), {
-    description: 'A person says that it is not an older part with a similar name, so no merge is suggested.',
+    description:
+      'A person has said that this part differs from an older one with a similar name, so no merge is suggested.',
   }),
   plates: managed(z.array(PartPlate), {
     description:
-      'Unless it is mixed, a sliced plate belongs to one part of each submitter who has sent it, and to at most one of the shop.',
+      "The part's sliced plates. Unless it is mixed, a plate belongs to at most one of the shop's parts, and to one part of each submitter who uploaded it.",
   }),
   model: managed(PartModel.nullable().default(null)),
   template: managed(z.string().nullable().default(null), {
@@ -171,11 +186,11 @@ export const partFields = {
   templateZip: managed(TemplateZip.default(null)),
   templateColours: managed(TemplateColours.nullable().default(null)),
   samples: managed(z.array(TemplateSample).default([]), {
-    description: 'The models that its template has made of a short and a long text.',
+    description: 'The models that the template has made with a short and a long text.',
     derived: true,
   }),
   personal: managed(Personal.nullable().default(null), {
-    description: 'Null unless it belongs to one order line. It is then never shared or stocked.',
+    description: 'Null unless the part belongs to one order line. Such a part is never shared or stocked.',
   }),
   stock: managed(z.array(StockEntry).default([]), {
     description:
@@ -185,7 +200,8 @@ export const partFields = {
     description: 'All the parts that were set aside for orders, and that a count then did not find.',
   }),
   bought: managed(Bought.nullable().default(null), {
-    description: 'Null unless the shop buys the part. It then has no plates, and its stock is in here.',
+    description:
+      'Null unless the shop buys the part. A bought part has no plates, and its stock is in this field.',
   }),
   lots: managed(z.array(Lot).default([]), {
     description: 'The prints that made the parts on hand, whether available or set aside. Oldest first.',
@@ -197,31 +213,32 @@ export const partFields = {
   }),
   scrapped: managed(z.array(StockEntry).default([]), {
     description:
-      'The parts that come back if its condemnation is undone, or its personalised line is reinstated.',
+      'The scrapped parts that come back if `part.revise` is undone, or the personalised line is reinstated.',
     derived: true,
   }),
   hasHistory: managed(z.boolean().default(false), {
-    description: 'Some of it has been on hand, so reports and returns need its record.',
+    description: 'The part has been on hand at some time, so reports and returns need its record.',
     derived: true,
   }),
   unreviewed: managed(z.boolean().default(false), {
     description:
-      'Someone who needs approval has put its plates together. New jobs are pending until one is approved.',
+      "Someone who needs approval has chosen the part's plates. New jobs are pending until one is approved.",
     derived: true,
   }),
   submittedBy: managed(z.string().nullable().default(null), {
     description: "The ID of the submitter whose part it is. Null if it is the shop's.",
   }),
   mergedInto: managed(z.string().nullable().default(null), {
-    description: 'The part that has taken its plates and stock. Its ID now means that part.',
+    description:
+      "The part that has taken this one's plates and stock. This part's ID now refers to that part.",
   }),
   onHandAtMerge: managed(z.array(StockEntry).nullable().default(null), {
-    description: 'What it brought into its merge, and gets back if that is undone.',
+    description: 'The stock that this part brought into a merge, and gets back if the merge is undone.',
     derived: true,
   }),
   supersededBy: managed(z.string().nullable().default(null), {
     description:
-      'Its next version, which is made instead. It keeps its files. Its parts are scrapped, unless it is also merged into that one.',
+      'The next version, which is made instead. This version keeps its files. Its stock is scrapped unless `mergedInto` is set too.',
   }),
   createdAt: managed(z.number(), { unit: 'epochMs' }),
 };
@@ -286,13 +303,14 @@ export const PartChoice = z.strictObject({
   part: z.string(),
   fileId: z.string().nullable().meta({
     description:
-      'The plate or model by which the part was named, if any. If that moves to another part, this follows.',
+      'The plate or model that was given to select the part, if any. If that file moves to another part, `part` changes with it.',
   }),
   plateIndex: Count.nullable(),
-  material: z.string().nullable().meta({ description: "Null for the plate's." }),
-  colour: z.string().nullable().meta({ description: "The main colour. Null for the plate's." }),
+  material: z.string().nullable().meta({ description: "Null uses the plate's material." }),
+  colour: z.string().nullable().meta({ description: "The main colour. Null uses the plate's." }),
   colours: z.array(z.string().nullable()).readonly().optional().meta({
-    description: "Present if several filaments have a colour, the main one first. Null for the plate's.",
+    description:
+      "Present if several filaments have a colour, the main one first. A null entry uses the plate's colour.",
   }),
 });
 export type PartChoice = Readonly<z.output<typeof PartChoice>>;

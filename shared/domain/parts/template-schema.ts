@@ -13,7 +13,7 @@ export const TemplateSource = z
 
 export const TemplateZip = Sha256.nullable().meta({
   description:
-    'The ID of the ZIP file with its fonts, pictures and libraries, uploaded with `template=true`.',
+    "The ID of the ZIP file with the template's fonts, pictures and libraries, uploaded with `template=true`.",
 });
 
 export const TemplateColours = z
@@ -27,7 +27,7 @@ export const TemplateColours = z
   })
   .meta({
     description:
-      'The parameter that makes it draw one colour at a time, and its value for each, the main one first.',
+      'The parameter that makes the template draw one colour at a time, and its value for each colour, the main one first.',
   });
 export type TemplateColours = Readonly<z.output<typeof TemplateColours>>;
 

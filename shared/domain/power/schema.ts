@@ -26,7 +26,7 @@ const Shutdown = z.strictObject({
   }),
   by: z.enum(['auto', 'person', 'plug']).meta({
     description:
-      'Who asked for this. `plug` is its own button or app. Only after `auto` is it switched on for a job.',
+      "Who switched the printer off. `plug` means the plug's own button or app. Only after `auto` is the printer switched on again for a job.",
   }),
   step: Count.meta({ description: 'Increases with each change.' }),
   at: z.number().meta({ description: 'When the phase began, in epoch milliseconds.' }),
@@ -40,7 +40,10 @@ export type Shutdown = Readonly<z.output<typeof Shutdown>>;
 const Meter = z.strictObject({
   print: z.string(),
   counterWh: z.number().meta({ description: "The plug's counter at the last reading." }),
-  usedWh: z.number().nullable().meta({ description: 'Up to that reading. Null if some was missed.' }),
+  usedWh: z
+    .number()
+    .nullable()
+    .meta({ description: 'The energy used up to the last reading. Null if some was missed.' }),
 });
 export type Meter = Readonly<z.output<typeof Meter>>;
 
@@ -50,11 +53,14 @@ export const Plug = z.strictObject({
   channel: z.string().meta({ description: "The relay's number from 1, or the name of Moonraker's device." }),
   identity: z.string().meta({ description: "The pinned MAC address, or what identifies Moonraker's host." }),
   secretName: z.string().nullable().meta({ description: 'The name of the stored login, if there is one.' }),
-  autoOff: AutoOff.nullable().meta({ description: 'Null if only people switch it off.' }),
-  revision: Count.meta({ description: 'Increases whenever a person saves it.' }),
-  shutdown: Shutdown.nullable().meta({ description: 'Null unless it was switched off through PrintRaft.' }),
+  autoOff: AutoOff.nullable().meta({ description: 'Null if only people switch the printer off.' }),
+  revision: Count.meta({ description: "Increases whenever a person saves the plug's settings." }),
+  shutdown: Shutdown.nullable().meta({
+    description: 'Null unless the printer was switched off through PrintRaft.',
+  }),
   hadNoEffect: z.boolean().meta({
-    description: 'The printer stayed on without it. It is not switched off again until a person saves it.',
+    description:
+      'The printer stayed on when the plug was off. The plug is not switched off again until a person saves its settings.',
   }),
   meter: Meter.nullable(),
 });

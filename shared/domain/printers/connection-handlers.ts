@@ -294,7 +294,8 @@ export const disconnectPrinter = command(
 export const dismissFailure = command(
   {
     permission: 'prints.control',
-    summary: 'Dismiss the reason why the last print failed, and a refused tool map.',
+    summary:
+      'Dismiss the reason why the last print failed, and the notice that a tool map could not be restored.',
   },
   ById,
   (draft, { id }) => {

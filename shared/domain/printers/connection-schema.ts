@@ -123,7 +123,7 @@ const ATTEMPT_REASONS = [
 export const AttemptReason = z.object({
   code: z.enum(ATTEMPT_REASONS),
   detail: reportedText(),
-  blockers: z.array(Blocker).readonly().optional().meta({ description: 'With the code `preflight`.' }),
+  blockers: z.array(Blocker).readonly().optional().meta({ description: 'Present if `code` is `preflight`.' }),
   fileRemains: z.literal(true).optional().meta({
     description: 'The file could not be deleted, so a delayed start may yet print it.',
   }),
@@ -135,17 +135,15 @@ const ExternalPrint = z.strictObject({
   startedAt: z.number(),
   print: z
     .string()
-    .meta({ description: 'The print that records it, which may be one that a person records by hand.' }),
+    .meta({ description: 'The print record of this run, which may be one that a person records by hand.' }),
 });
 
 /** How much of the printer's own history is recorded. The keys are opaque, and times are epoch milliseconds. */
 const History = z.strictObject({
   since: z.number().meta({ description: 'When the printer was connected.' }),
-  keys: z
-    .array(z.string())
-    .readonly()
-    .nullable()
-    .meta({ description: 'The newest entries. Null until it is read.' }),
+  keys: z.array(z.string()).readonly().nullable().meta({
+    description: "The keys of the newest entries in the printer's history. Null until the history is read.",
+  }),
   endedAt: z.number().optional().meta({ description: 'When the last recorded entry ended.' }),
   skipped: z
     .array(z.string())
@@ -166,7 +164,7 @@ const Preheat = z.strictObject({
   targets: z
     .array(HeaterTarget)
     .readonly()
-    .meta({ description: 'Each that was asked for or left on, in °C.' }),
+    .meta({ description: 'The heater targets that were asked for or left on, in °C.' }),
 });
 export type Preheat = Readonly<z.output<typeof Preheat>>;
 
@@ -179,10 +177,11 @@ export const Consent = z.strictObject({
     .readonly()
     .meta({
       description:
-        "What has happened since: a person's confirmation or start, the end of a print that was sent, or a change of speed.",
+        "The events after which `targets` must be read again: a person's confirmation or start, the end of a print that was sent, or a change of speed.",
     }),
   exceededBy: HeaterTarget.optional().meta({
-    description: 'A heater that someone has turned on or up since, even if it is off again.',
+    description:
+      'A heater that someone has turned on or up since `targets` were read, even if it is off again.',
   }),
 });
 export type Consent = Readonly<z.output<typeof Consent>>;
@@ -200,7 +199,10 @@ export const Connection = z.strictObject({
   kind: z.string().meta({ description: 'The driver. A workstation with an older version may not have it.' }),
   traits: Traits,
   url: z.string(),
-  cameraUrl: z.string().nullable().meta({ description: 'Its path and query are shown as `***`.' }),
+  cameraUrl: z
+    .string()
+    .nullable()
+    .meta({ description: "The camera's URL, with its path and query shown as `***`." }),
   cameraPathSecretNames: z
     .array(z.string())
     .optional()
@@ -215,23 +217,25 @@ export const Connection = z.strictObject({
   secretName: z.string().nullable().meta({ description: 'The name of the stored key, if there is one.' }),
   identity: z.string().nullable().meta({ description: 'The pinned serial number or other id.' }),
   fingerprint: z.string().nullable().meta({ description: 'The SHA-256 of the pinned certificate.' }),
-  marks: Marks.meta({ description: 'What tells it from another printer with the same identity.' }),
+  marks: Marks.meta({ description: 'What distinguishes this printer from another with the same identity.' }),
   lookalikes: z
     .array(z.string())
     .readonly()
     .meta({
-      description: `A warning: the printers that it cannot be told from, up to ${MAX_LOOKALIKES}.`,
+      description: `The printers that cannot be told apart from this one, up to ${MAX_LOOKALIKES}. This is only a warning.`,
     }),
   identityInDoubt: z.boolean().meta({
-    description: 'It may have swapped addresses with a lookalike. Nothing starts until `printer.recognise`.',
+    description:
+      'The printer may have swapped addresses with one of `lookalikes`. Nothing starts until `printer.recognise`.',
   }),
   recognisedAt: z.number().meta({
-    description: 'When it gained lookalikes or was last told from them, in epoch milliseconds. 0 if never.',
+    description:
+      'When the printer gained `lookalikes` or was last told apart from them, in epoch milliseconds. 0 if never.',
   }),
   identified: z.boolean().meta({ description: 'The printer has described itself at this address.' }),
   machine: Machine.meta({ description: 'What the printer last reported about its nozzles and slots.' }),
   commands: KnownCommands.optional().meta({
-    description: 'Its G-code commands, if it lists them. They are many, so only a backup includes them.',
+    description: "The printer's G-code commands, if it lists them. Only backups include this long list.",
   }),
   knownFaults: z.array(z.string()).readonly().meta({
     description: 'Opaque keys of the faults that have latched and that the printer may still report.',
@@ -242,10 +246,13 @@ export const Connection = z.strictObject({
   preheat: Preheat.optional().meta({
     description: 'The heat that PrintRaft has yet to turn off, from a preheat or from the end of its print.',
   }),
-  consent: Consent.optional().meta({ description: 'The heat that does not prevent an automatic start.' }),
+  consent: Consent.optional().meta({
+    description: 'The heater targets that do not prevent an automatic start.',
+  }),
   replacedMap: ReplacedMap.optional().meta({ description: 'A tool map that PrintRaft has yet to put back.' }),
   mapRefused: z.literal(true).optional().meta({
-    description: 'The filament changer did not take its own tool map back. `printer.dismiss` clears this.',
+    description:
+      'The filament changer refused to have its original tool map restored. `printer.dismiss` clears this.',
   }),
   plug: Plug.optional().meta({ description: 'The smart plug that feeds the printer, if any.' }),
   faultRuns: z
@@ -269,8 +276,13 @@ export const Connection = z.strictObject({
   lastPrint: z.string().nullable().meta({
     description: 'The print that last used the plate, or an opaque id if it was started at the printer.',
   }),
-  confirmation: Confirmation.nullable().meta({ description: 'That the plate is clear after `lastPrint`.' }),
-  trial: Trial.optional().meta({ description: 'Automatic dispatch needs it if the driver is experimental.' }),
+  confirmation: Confirmation.nullable().meta({
+    description: 'The confirmation that the plate is clear after `lastPrint`.',
+  }),
+  trial: Trial.optional().meta({
+    description:
+      'The record of a successful print, which automatic dispatch needs if the driver is experimental.',
+  }),
   failures: Count.meta({ description: 'Failed prints and failed automatic starts in a row.' }),
   failure: AttemptReason.extend({ job: z.string() })
     .nullable()

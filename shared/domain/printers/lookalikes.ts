@@ -64,13 +64,11 @@ export function doubtIdentity(draft: Draft, id: Id): void {
 export const confirmIdentity = command(
   {
     permission: 'prints.control',
-    summary: 'Confirm that a printer which cannot be told from another is still the one at its address.',
+    summary:
+      'Confirm that the right printer answers at this address, when it cannot be told apart from another.',
   },
   ById.extend({
-    all: z
-      .boolean()
-      .optional()
-      .meta({ description: 'Also confirms the printers that it cannot be told from.' }),
+    all: z.boolean().optional().meta({ description: "Also confirms the printer's `lookalikes`." }),
   }),
   (draft, { id, all }, { at }) => {
     const printer = draft.get('printers', id);

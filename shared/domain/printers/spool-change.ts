@@ -25,11 +25,12 @@ const Change = ById.extend({
   from: Id.nullable().meta({
     description: 'The spool that is taken out, or null if none is known. Refused if another has replaced it.',
   }),
-  spool: Id.meta({ description: 'The spool that is put in. It is `from` if that was only fed in again.' }),
-  retire: z
-    .boolean()
-    .default(false)
-    .meta({ description: '`from` is empty, and is weighed as that. Jobs that name it get another.' }),
+  spool: Id.meta({
+    description: 'The spool that is put in. The same as `from` if that spool was only fed in again.',
+  }),
+  retire: z.boolean().default(false).meta({
+    description: 'Records `from` as empty and retires it. Jobs that are assigned to it get another spool.',
+  }),
   print: Id.optional().meta({ description: 'Refused unless this print is still running.' }),
   usedMg: Mg.optional().meta({
     description:

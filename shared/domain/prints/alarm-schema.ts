@@ -5,10 +5,15 @@ import { CameraFinding } from '../machines/schema.ts';
 export const SeenBy = z.enum(['detector', 'printer']);
 
 export const PrintAlarm = z.strictObject({
-  at: z.number().meta({ description: 'When it was raised, in epoch milliseconds.' }),
+  at: z.number().meta({ description: 'When the alarm was raised, in epoch milliseconds.' }),
   seenBy: SeenBy,
-  finding: CameraFinding.nullable().meta({ description: 'What the printer saw. Null for the detector.' }),
-  photoAt: z.number().nullable().meta({ description: 'When its picture was taken. Null without one.' }),
+  finding: CameraFinding.nullable().meta({
+    description: 'What the printer detected. Null if the failure detector raised the alarm.',
+  }),
+  photoAt: z
+    .number()
+    .nullable()
+    .meta({ description: "When the alarm's picture was taken. Null without one." }),
   /** Only a new alarm is `due`, so a print that a person resumes is not paused again. */
   pause: z.enum(['due', 'done', 'failed']).nullable().meta({
     description: 'Null unless PrintRaft pauses the print. `failed` means that the printer would not pause.',

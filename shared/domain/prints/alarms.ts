@@ -64,7 +64,7 @@ export const dismissAlarm = command(
   {
     permission: 'prints.control',
     summary:
-      "Say that a print's alarm was false. The print raises no other, and its parts count. A paused printer needs `resume` too.",
+      "Mark a print's alarm as false. The print raises no further alarm, and its parts count. A paused printer needs `resume` too.",
     sets: ['prints.alarm'],
   },
   ById,

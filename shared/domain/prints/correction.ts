@@ -23,7 +23,7 @@ import { isBetter, totalMg } from './usage.ts';
 const FigureEdit = z.object({
   figure: Count.nullable().optional().meta({
     description:
-      "The position in the print's `usage` of the figure to change, from 0, or null to add one. By default, they are taken in order, for each `tool` if that is given.",
+      "The position of the entry to change in the print's `usage`, from 0, or null to add one. By default, entries are matched in order, within `tool` if that is given.",
   }),
   tool: Tool.optional(),
   spool: Id.nullable().optional().meta({ description: 'Null charges no spool.' }),
@@ -43,14 +43,14 @@ export const correctPrint = command(
       .array(FigureEdit)
       .max(MAX_FIGURES, `must be at most ${MAX_FIGURES} entries`)
       .optional()
-      .meta({ description: 'All its figures. One that is left out is removed.' }),
+      .meta({ description: "All of the print's usage entries. An entry that is left out is removed." }),
     seen: z.array(BookedFigure).max(MAX_FIGURES).optional().meta({
       description: "The print's `usage` as the person saw it. The correction is refused if that has changed.",
     }),
     durationSeconds: Seconds.optional(),
     outcome: z.enum(['done', 'failed', 'cancelled']).optional().meta({
       description:
-        "Its job, order and stock follow, but its plate stays as it is. `done` books the whole file's filament, unless that was measured or entered.",
+        "The job, order and stock are updated to match, but the plate's state is not. `done` deducts the whole file's filament, unless the amount was measured or entered.",
     }),
     reviewed: z.boolean().optional().meta({ description: 'True accepts whatever is still uncertain.' }),
   }),

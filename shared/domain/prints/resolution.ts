@@ -30,7 +30,7 @@ const Answer = ById.extend({
   reason: BadParts.shape.reason,
   retry: z.boolean().default(true).meta({
     description:
-      "Leaves the copy in the queue, and ends a hold for failures, but not a person's. Otherwise, its job is put on hold.",
+      'True leaves the copy in the queue, and ends a hold caused by failures, but not one set by a person. False puts the job on hold.',
   }),
 });
 

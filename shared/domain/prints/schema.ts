@@ -16,7 +16,7 @@ const SpoolUsage = z
     isMetered: z
       .literal(true)
       .optional()
-      .meta({ description: "The printer's count replaces it at the end." }),
+      .meta({ description: "The printer's own count replaces this amount when the print ends." }),
   })
   .readonly();
 export type SpoolUsage = z.output<typeof SpoolUsage>;
@@ -32,7 +32,10 @@ export type PrintFilament = Readonly<z.output<typeof PrintFilament>>;
 
 const SlotFilament = PrintFilament.extend({
   slot: Count,
-  isChosen: z.literal(true).optional().meta({ description: 'A person put it in during the print.' }),
+  isChosen: z
+    .literal(true)
+    .optional()
+    .meta({ description: 'A person put this filament in during the print.' }),
 });
 
 /** One material of a print, and the spools that supply it. */
@@ -47,8 +50,14 @@ const PrintMaterial = z.strictObject({
   usedMg: Count.meta({ description: 'Deducted so far from `spool` and the earlier spools.' }),
   earlier: z.array(SpoolUsage).readonly().meta({ description: 'Spools that were replaced or ran out.' }),
   next: z.array(SpoolReservation).readonly().meta({ description: 'Reserved for when `spool` runs out.' }),
-  byHand: z.literal(true).optional().meta({ description: 'A person loads it when the print pauses.' }),
-  sliced: PrintFilament.optional().meta({ description: 'What the file of a running outside print says.' }),
+  byHand: z
+    .literal(true)
+    .optional()
+    .meta({ description: 'A person loads this material when the print pauses.' }),
+  sliced: PrintFilament.optional().meta({
+    description:
+      'For a running print that was started outside PrintRaft: the filament that its file was sliced for.',
+  }),
 });
 export type PrintMaterial = Readonly<z.output<typeof PrintMaterial>>;
 
@@ -66,7 +75,10 @@ const Attempt = z.strictObject({
   /** Null until the printer has reported the print with an id. Never null again. */
   runId: z.string().nullable().meta({ description: "The printer's own id for the print." }),
   /** Set once, before the start may be sent. While it is null, no start has been sent. */
-  sentAt: z.number().nullable().meta({ description: 'When it entered `starting`, in epoch milliseconds.' }),
+  sentAt: z
+    .number()
+    .nullable()
+    .meta({ description: 'When the attempt entered `starting`, in epoch milliseconds.' }),
   /** Never reset. Once this is true, the owner cannot release the attempt. False does not prove that nothing ran. */
   began: z.boolean().meta({ description: 'The printer has reported the print.' }),
   /** Never changes. Empty for an automatic start. */
@@ -82,17 +94,19 @@ const Attempt = z.strictObject({
   cancelRequestedAt: z
     .number()
     .optional()
-    .meta({ description: 'When it was first asked, in epoch milliseconds.' }),
+    .meta({ description: 'When cancelling was first requested, in epoch milliseconds.' }),
   /** Never reset. Implies `cancelRequested`. */
   cancelsJob: z.boolean().meta({ description: 'The job is cancelled once its prints have stopped.' }),
   /** Set on entering `unknown` or on release. Cleared when the printer reports the print or its ending. */
-  reason: AttemptReason.nullable().meta({ description: 'Why it did not start, or its outcome is unknown.' }),
+  reason: AttemptReason.nullable().meta({
+    description: 'Why the print did not start, or why its outcome is unknown.',
+  }),
   /** Set on entering `unknown`, and dropped on leaving it for `printing`. */
   overAt: z.number().optional().meta({
     description: 'When the printer was found to have left the print without a result, in epoch milliseconds.',
   }),
   ejection: Ejection.optional().meta({
-    description: 'Present on a self-clearing printer, or for a marked file.',
+    description: 'Present on a self-clearing printer, or for a file with `ejects`.',
   }),
 });
 export type Attempt = Readonly<z.output<typeof Attempt>>;
@@ -100,7 +114,10 @@ export type Attempt = Readonly<z.output<typeof Attempt>>;
 /** A run that was started in a slicer, on the printer's own web page or at its panel. */
 const Outside = z.strictObject({
   file: z.string().nullable().meta({ description: "The printer's name for the file, if it gave one." }),
-  imported: z.literal(true).optional().meta({ description: 'It ran before the printer was connected.' }),
+  imported: z
+    .literal(true)
+    .optional()
+    .meta({ description: 'The print ran before the printer was connected.' }),
 });
 
 /**
@@ -149,13 +166,14 @@ const Output = z.strictObject({
   job: z
     .string()
     .nullable()
-    .meta({ description: 'The job whose order got them first. Null for a substitute.' }),
-  booked: StockEntry.meta({ description: 'Its good parts, with all corrections.' }),
+    .meta({ description: 'The job whose order got the parts first. Null if the print is a `substitute`.' }),
+  booked: StockEntry.meta({ description: "The print's good parts, after all corrections." }),
   gone: Count.meta({
     description: 'Further parts, which a correction could not take back because they had left the shop.',
   }),
   received: z.strictObject({ at: z.number(), quantity: Count, chargedTo: ChargedTo }).meta({
-    description: 'The lot that it became when it was first cleared. The rest of its cost is written off.',
+    description:
+      'The good parts when the plate was first cleared. The cost of the other parts is written off.',
   }),
 });
 export type Output = Readonly<z.output<typeof Output>>;
@@ -166,19 +184,19 @@ const PrintMember = Member.pick({ objects: true, share: true }).extend({
   job: z
     .string()
     .nullable()
-    .meta({ description: 'The job whose order gets them first, and bears their loss.' }),
+    .meta({ description: 'The job whose order gets these parts first, and is charged if they fail.' }),
 });
 
 const Reject = z.strictObject({
   parts: Count,
   reason: z.string(),
-  object: z.string().optional().meta({ description: 'Its name, on a mixed plate.' }),
+  object: z.string().optional().meta({ description: "The rejected object's name, on a mixed plate." }),
 });
 
 export const printFields = {
   id: managed(z.string()),
   job: managed(z.string().nullable(), {
-    description: 'Null for an outside print that nobody has assigned to one.',
+    description: 'Null for a print that was started outside PrintRaft and is not assigned to a job.',
   }),
   printer: managed(z.string()),
   materials: managed(z.array(PrintMaterial).default([]), {
@@ -192,24 +210,24 @@ export const printFields = {
   startedAt: managed(z.number(), { unit: 'epochMs' }),
   endedAt: managed(z.number().nullable().default(null), { unit: 'epochMs' }),
   outcome: managed(z.enum(['running', 'done', 'failed', 'cancelled', 'unknown']).default('running'), {
-    description: 'Only an outside print can end as `unknown`.',
+    description: 'Only a print that was started outside PrintRaft can end as `unknown`.',
   }),
   failureReason: managed(z.string().default(''), {
     description:
       'From the operator or the printer, if given. For a print that is done, what went wrong after its last layer.',
   }),
   stoppedAtEnd: managed(z.boolean().default(false), {
-    description: 'It failed or was cancelled after its last layer, so its parts count.',
+    description: 'The print failed or was cancelled after its last layer, so its parts count.',
   }),
   resolution: managed(Resolution.nullable().default(null), {
     description:
       "A person's answer with `print.fail` or `print.cancel`. It takes effect when the print ends.",
   }),
   spoolChanges: managed(z.array(SpoolChange).default([]), {
-    description: 'The spools that were replaced with `printer.changeSpool` while it ran, oldest first.',
+    description: 'The spools that were replaced with `printer.changeSpool` during the print, oldest first.',
   }),
   slotFilaments: managed(z.array(SlotFilament).default([]), {
-    description: "What the printer's slots held when it began, and then what people chose instead.",
+    description: "What the printer's slots held when the print began, followed by what people chose instead.",
   }),
   /** The total deducted from all the print's spools so far. */
   usedMg: managed(Count.default(0)),
@@ -221,52 +239,56 @@ export const printFields = {
     description: 'How long the printer worked. Null until the print has ended.',
   }),
   energyWh: managed(Count.nullable().default(null), {
-    description:
-      "Measured by the printer's plug. Null if it was not, and the cost then uses `rates.powerWatts`.",
+    description: "The energy measured by the printer's plug. If null, the cost uses `rates.powerWatts`.",
     derived: true,
   }),
-  rates: managed(Rates.nullable().default(null), { description: 'The rates when it ended.' }),
+  rates: managed(Rates.nullable().default(null), { description: 'The cost rates when the print ended.' }),
   timeZone: managed(z.string().nullable().default(null), {
-    description: "The shop's time zone when it ended, which decides its day in reports.",
+    description: "The shop's time zone when the print ended, which decides its day in reports.",
   }),
   reading: managed(Reading.nullable().default(null), {
-    description: "The last figures from the printer's owner, whether or not they are the ones booked.",
+    description:
+      'The last figures from the workstation that is connected to the printer. They may differ from `usage`.',
     derived: true,
   }),
   span: managed(Span.nullable().default(null), {
     description:
-      'Its place among loads and weighings. Null if it was imported, or is from an earlier release.',
+      "The print's position in the journal, among loads and weighings. Null if the print was imported, or is from an earlier release.",
     derived: true,
   }),
   reportedSpools: managed(z.array(ReportedSpool).default([]), {
-    description: "The spools that its printer's Spoolman client named while it ran.",
+    description: "The spools that the printer's Spoolman client named during the print.",
     derived: true,
   }),
   chargedByReports: managed(z.boolean().default(false), {
-    description: "Its printer's Spoolman reports were deducted from the spools in place of its figures.",
+    description: "The spools were charged by the printer's Spoolman reports instead of this print's figures.",
     derived: true,
   }),
   withoutSpool: managed(z.array(Count.nullable()).default([]), {
-    description: 'The slots for which no spool is asked. Null stands for a slot that is not known.',
+    description:
+      'The slots that deliberately have no spool record, so nobody is asked for one. Null stands for a slot that is not known.',
     derived: true,
   }),
-  reviewed: managed(z.boolean().default(false), { description: 'A person has checked its figures.' }),
+  reviewed: managed(z.boolean().default(false), { description: "A person has checked the print's figures." }),
   photoAt: managed(z.number().nullable().default(null), {
-    description: 'When its photo was taken, or null. The photo may since have made room for newer ones.',
+    description:
+      "When the print's photo was taken, or null. The photo may since have been deleted to make room.",
     unit: 'epochMs',
     derived: true,
   }),
   watched: managed(z.boolean().default(false), {
-    description: 'The failure detector has scored at least one picture of it.',
+    description: 'The failure detector has scored at least one picture of the print.',
     derived: true,
   }),
   alarm: managed(PrintAlarm.nullable().default(null), {
     description: 'Set once the failure detector or the printer has seen signs of a failure.',
     derived: true,
   }),
-  outside: managed(Outside.nullable().default(null), { description: 'Null if it was started in PrintRaft.' }),
+  outside: managed(Outside.nullable().default(null), {
+    description: 'Null if the print was started in PrintRaft.',
+  }),
   run: managed(RunIdentity.nullable().default(null), {
-    description: 'How the printer knows it. Null until that is recorded.',
+    description: 'How the printer identifies the print. Null until that is recorded.',
     derived: true,
   }),
   // The operator and workstation that started the print; empty if unknown.
@@ -291,24 +313,25 @@ export const printFields = {
   parts: managed(Count.default(1)),
   members: managed(z.array(PrintMember.readonly()).default([]), {
     description:
-      'Empty unless the plate is mixed. `parts`, `rejects` and the filament are totals of them all.',
+      'The different parts on a mixed plate, or else empty. `parts`, `rejects` and the filament are totals for the whole plate.',
   }),
   madeOf: managed(MadeOf.nullable().default(null), {
-    description: 'The material and colours of its parts. Null unless it printed for an order or for stock.',
+    description: 'The material and colours of the parts. Null unless the print is for an order or for stock.',
   }),
   collectedAt: managed(z.number().nullable().default(null), {
     description:
-      'When its parts left the printer, from when on they count. Null unless it printed for an order or for stock.',
+      'When the parts left the printer and began to count as on hand. Null unless the print is for an order or for stock.',
     unit: 'epochMs',
     derived: true,
   }),
   outputs: managed(z.array(Output).default([]), {
-    description: 'Empty until it is cleared, and unless it printed for an order or for stock.',
+    description:
+      'What the print added to orders and stock. Empty until the plate is cleared, and for a print that is for neither.',
     derived: true,
   }),
   substitute: managed(z.boolean().default(false), {
     description:
-      'Its material, colour or plate is not what was asked for, so its parts go to stock and its job prints them again.',
+      'The material, colour or plate is not what was asked for, so the parts go to stock and the job prints them again.',
   }),
   /** Parts found to be bad. Rejecting all of them turns a finished print into a failed one. */
   rejects: managed(z.array(Reject.readonly()).default([])),

@@ -65,7 +65,7 @@ export const startJob = command(
     /** Limits `anyway` to the blockers that a person has seen, by their `key`. */
     seen: z.array(z.string().max(2_000)).max(200).optional(),
     decision: Decision.optional().meta({
-      description: "Why automatic dispatch proposed this start. It is then treated as one of dispatch's own.",
+      description: 'Why automatic dispatch proposed this start. If given, the start is treated as automatic.',
     }),
   }),
   (draft, body, meta) => {

@@ -43,7 +43,8 @@ export function isFullyShipped(draft: Draft, { job, outcome, substitute }: Print
 export const acceptPrint = command(
   {
     permission: 'jobs.manage',
-    summary: 'Count the parts of a print in another material or colour for its order, instead of for stock.',
+    summary:
+      'Accept a print in another material or colour for its order, instead of sending the parts to stock.',
     sets: ['prints.substitute'],
   },
   ById,

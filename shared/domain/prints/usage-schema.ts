@@ -121,7 +121,7 @@ export type Source = z.output<typeof Source>;
 export const Figure = z.strictObject({
   tool: Count.max(MAX_TOOLS - 1),
   slot: Count.nullable().meta({ description: 'The slot that fed, counted from 1.' }),
-  spool: z.string().nullable().meta({ description: 'Null if it is not known, and nothing was charged.' }),
+  spool: z.string().nullable().meta({ description: 'Null if the spool is not known, so none was charged.' }),
   usedMg: Mg,
   source: Source,
 });
@@ -150,7 +150,7 @@ export const Reading = z.strictObject({
   skippedParts: Count.meta({ description: 'The parts that the printer was told to leave out.' }),
   skipped: list(reportedText(), 200)
     .optional()
-    .meta({ description: 'The labels of the objects left out, if the track is not kept.' }),
+    .meta({ description: 'The labels of the objects left out, if there is no `track`.' }),
   isWhole: z
     .literal(true)
     .optional()
@@ -158,9 +158,14 @@ export const Reading = z.strictObject({
   ifDone: z
     .strictObject({ usage: Figures, duration: Duration.nullable() })
     .optional()
-    .meta({ description: 'Only in a checkpoint: the figures if the run goes on to its end.' }),
-  provisional: z.literal(true).optional().meta({ description: 'The file has yet to be read.' }),
-  track: Track.optional().meta({ description: 'What was seen of the run. Its shape may change.' }),
+    .meta({ description: 'Only while the print runs: the figures if it goes on to its end.' }),
+  provisional: z
+    .literal(true)
+    .optional()
+    .meta({ description: "The figures are provisional, because the print's file has yet to be read." }),
+  track: Track.optional().meta({
+    description: 'What was observed of the run. The format of this field may change.',
+  }),
 });
 export type Reading = Readonly<z.output<typeof Reading>>;
 

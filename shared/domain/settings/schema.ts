@@ -46,7 +46,7 @@ export type Purpose = (typeof PURPOSES)[number];
 export const settingsFields = {
   id: managed(z.string()),
   purpose: input(z.enum(PURPOSES).nullable().default(null), {
-    description: 'What the shop is for. It chooses the checklist and the screens, and changes no rule.',
+    description: 'What the shop is for. This chooses the checklist and the screens, and changes no rule.',
   }),
   timeZone: input(TimeZone.default('UTC'), {
     description: 'IANA time zone. A due date without a time means the end of that day in this zone.',
@@ -114,10 +114,10 @@ export const settingsFields = {
   }),
   taxPercent: input(Percent.default(0), { description: 'What a new quote adds to its price.' }),
   businessName: input(line(80).default(''), {
-    description: "Printed on quotes. If empty, the shop's name is.",
+    description: "Printed on quotes. If empty, the shop's name is used.",
   }),
   shopAddress: input(multiline(400).default(''), {
-    description: 'With contact details, as printed on quotes.',
+    description: "The shop's address and contact details, as printed on quotes.",
   }),
   taxNumber: input(line(60).default(''), { description: 'Printed on quotes.' }),
   logo: input(Logo.nullable().default(null), {

@@ -76,7 +76,7 @@ export const importSpoolman = command(
           id: Id,
           extra: Extra,
           number: Count.optional().meta({
-            description: 'It swaps numbers with the spool that has this one.',
+            description: 'The Spoolman number. If another spool has it, the two swap numbers.',
           }),
         }),
       )

@@ -72,7 +72,10 @@ export const NG_PER_MG = 1_000_000;
 export const SpoolExtras = z.strictObject({
   id: Count,
   deleted: z.boolean().meta({ description: 'Retired, and not even listed as archived.' }),
-  lastUsedAt: z.number().nullable().meta({ description: 'The last report, in epoch milliseconds.' }),
+  lastUsedAt: z
+    .number()
+    .nullable()
+    .meta({ description: 'The time of the last usage report, in epoch milliseconds.' }),
   weightUnknown: z.boolean().meta({
     description:
       'Added without a weight. Until it has one, remainingMg is 0 and totalMg is only the usual weight.',
@@ -82,7 +85,8 @@ export const SpoolExtras = z.strictObject({
   }),
   remainderNg: z.int().meta({ description: 'Reported nanograms that have yet to add up to a milligram.' }),
   location: z.strictObject({ printer: z.string(), name: z.string() }).nullable().meta({
-    description: "What a printer's token calls the spool's place, while it stays in this printer.",
+    description:
+      "The location name that a printer's Spoolman client gave, kept while the spool stays in that printer.",
   }),
   originals: Originals,
   extra: ExtraValues,
@@ -109,7 +113,7 @@ export const ExternalId = line(256);
 export const FilamentExtras = z.strictObject({
   id: Count,
   vendor: Count.nullable().meta({
-    description: 'The vendor that a client chose, while it has the name of the maker.',
+    description: "The vendor that a client chose. It applies while its name matches the filament's maker.",
   }),
   externalId: z.string(),
   originals: Originals,

@@ -35,7 +35,7 @@ const NewSpools = createSchema(spoolFields).extend({
   /** Number of identical spools. With more than one, ids must be generated. */
   count: Spools.default(1),
   weightDoubts: z.array(WeightDoubt).max(WeightDoubt.options.length).optional().meta({
-    description: 'Why `remainingMg` is only about right, as in an export.',
+    description: 'Why `remainingMg` is only approximate, as in an export.',
   }),
   anyway: AnyWeight,
 });
@@ -81,7 +81,7 @@ function createOne(draft: Draft, filament: Filament, body: z.output<typeof NewSp
 export const editSpool = command(
   {
     permission: 'filament.manage',
-    summary: 'Update a spool. One that is full and has never been weighed stays full.',
+    summary: 'Update a spool. A full spool that has never been weighed stays full if `totalMg` changes.',
   },
   editSchema(editableSpoolFields).extend({ anyway: AnyWeight }),
   (draft, { id, tag, anyway: _, ...fields }) => {
@@ -146,7 +146,8 @@ const Move = ById.extend({
     .default(null),
   location: spoolFields.location.schema,
   replace: z.boolean().optional().meta({
-    description: 'Unloads the spool that is in the slot. If both are in this printer, they change places.',
+    description:
+      'Unloads the spool that is in the slot. If both spools are in this printer, they change places.',
   }),
 });
 

@@ -66,24 +66,24 @@ export const spoolFields = {
   }),
   weighedAt: managed(z.number().nullable().default(null), {
     description:
-      'When it was last weighed, in epoch milliseconds. Earlier prints no longer change its weight.',
+      'When the spool was last weighed, in epoch milliseconds. Earlier prints no longer change its weight.',
   }),
   weightDoubts: managed(z.array(WeightDoubt).readonly().default([]), {
     description:
-      'Why `remainingMg` is only about right, until the next weighing between prints. `unwatched`: PrintRaft was out of contact with its printer. `estimated`: a print was only estimated. `spool`: filament was charged to no spool. `reported`: a Spoolman report disagrees with the records. `order`: it may have been weighed during a print. `imported`: the list that it came from did not give its weight.',
+      "Why `remainingMg` is only approximate, until the next weighing between prints. `unwatched`: PrintRaft was out of contact with the spool's printer. `estimated`: a print's use was only estimated. `spool`: filament was charged to no spool. `reported`: a Spoolman report disagrees with the records. `order`: the spool may have been weighed during a print. `imported`: the imported list did not give its weight.",
     derived: true,
   }),
   loadedAt: managed(z.number().nullable().default(null), {
-    description: 'When it was loaded, if it is in a connected printer, in epoch milliseconds.',
+    description: 'When the spool was loaded, if it is in a connected printer, in epoch milliseconds.',
     derived: true,
   }),
   tag: input(line(300).default(''), {
     description:
-      'The id of its RFID tag, which it learns when it is linked to a slot that reports one. Any other spool loses it.',
+      "The id of the spool's RFID tag, learnt when the spool is linked to a slot that reports one. Any other spool with that tag loses it.",
     csv: ['RFID tag', 'rfid'],
   }),
   link: managed(Link.readonly().default(NO_LINK), {
-    description: 'How it relates to what the printer reports about its slot.',
+    description: "How the spool's record relates to what the printer reports about its slot.",
     derived: true,
   }),
   doubt: managed(z.enum(['changed', 'edited']).nullable().default(null), {
@@ -92,7 +92,7 @@ export const spoolFields = {
     derived: true,
   }),
   spoolman: managed(SpoolExtras.default(NEW_SPOOL), {
-    description: 'What only Spoolman clients use.',
+    description: 'Fields that only Spoolman clients use.',
     derived: true,
   }),
   createdAt: managed(z.number(), {

@@ -70,7 +70,7 @@ export const setTemplate = command(
   {
     permission: 'settings.manage',
     summary:
-      "Change a part's template, and try it again. What is left out stays. The lines that have no model yet use the new one.",
+      "Change a part's template, and try it again. Omitted fields are kept. Order lines that have no model yet use the new template.",
     sets: ['parts.template', 'parts.templateZip', 'parts.templateColours'],
   },
   ById.extend({
