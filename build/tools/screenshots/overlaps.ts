@@ -51,7 +51,9 @@ export function findOverlaps(): readonly string[] {
       for (const { element, ...button } of buttons) {
         // An invisible radio input covers its own label, and the button that enlarges a picture its caption.
         const isOwn = element.contains(node) || element.closest('label, .camera')?.contains(node) === true;
-        const isOther = !isOwn && button.layer === layer;
+        const isBadge =
+          element.closest('.printer-picture') !== null && parent.closest('.state-band') !== null;
+        const isOther = !isOwn && !isBadge && button.layer === layer;
         if (isOther && isVisible(overlap(shown, button.box)))
           found.add(
             `${node.nodeValue?.trim().slice(0, 40)} | ${element.getAttribute('aria-label') ?? element.textContent.slice(0, 40)}`,

@@ -38,7 +38,7 @@ export const SCREENS: readonly Scene[] = [
   { name: 'filament', stage: 'busy', screen: 'filament', fullPage: true },
   { name: 'filament-list', stage: 'busy', screen: 'filament', act: press('All spools') },
   { name: 'filament-selected', stage: 'busy', screen: 'filament', act: selectSpools },
-  { name: 'jobs', stage: 'busy', screen: 'jobs', fullPage: true },
+  { name: 'jobs', stage: 'busy', screen: 'jobs', fullPage: true, act: ({ see }) => see('.jobs') },
   { name: 'jobs-filters', stage: 'busy', screen: 'jobs', act: press('Filter') },
   { name: 'jobs-page-queued', stage: 'busy', screen: 'jobs/J-0047' },
   { name: 'jobs-page', stage: 'busy', screen: 'jobs/J-0010' },
@@ -114,7 +114,7 @@ export const CROWDED: readonly Scene[] = [
   { name: 'crowded-wall', stage: 'crowded', screen: 'wall' },
   { name: 'crowded-filament-list', stage: 'crowded', screen: 'filament', act: press('All spools') },
   { name: 'crowded-filament', stage: 'crowded', screen: 'filament' },
-  { name: 'crowded-jobs', stage: 'crowded', screen: 'jobs' },
+  { name: 'crowded-jobs', stage: 'crowded', screen: 'jobs', act: ({ see }) => see('.jobs') },
   { name: 'crowded-today', stage: 'crowded', screen: 'today', act: ({ see }) => see('.today-row') },
   { name: 'crowded-activity', stage: 'crowded', screen: 'activity', act: ({ see }) => see('.activity') },
 ];
