@@ -8,8 +8,8 @@ export const octoprint: Manifest = {
     secret: {
       label: 'apiKey',
       help: {
-        en: 'Create one in OctoPrint under User Settings > Application Keys.',
-        de: 'In OctoPrint unter Benutzereinstellungen > Application Keys erstellen.',
+        en: 'Create a key in OctoPrint under User Settings > Application Keys.',
+        de: 'Einen Schlüssel in OctoPrint unter Benutzereinstellungen > Application Keys erstellen.',
       },
     },
   },
