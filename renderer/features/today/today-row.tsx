@@ -13,6 +13,7 @@ import { EjectionLink } from '../ejection/ejection-status.tsx';
 import { BuyersText } from '../orders/line-values.tsx';
 import { targetOfItem } from '../personalised/fill-actions.tsx';
 import { zoneOf } from '../personalised/fill-target.ts';
+import { MoreModels } from './more-models.tsx';
 import { PlatePicture } from './print-summary.tsx';
 import { AlarmAge, SpoolsToBring, LateOrder, needsFilament, OrderNumber, StoppedFor } from './row-facts.tsx';
 import { screenOf } from './screen-of.ts';
@@ -93,6 +94,7 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
               )}
             </p>
           )}
+          {item.kind === 'toSlice' && !done && <MoreModels item={item} />}
           {steps.length > 0 && <p className="muted">{t('today.then', { steps: steps.join(' · ') })}</p>}
         </div>
       </div>

@@ -19,6 +19,8 @@ export const today: Translation<typeof english> = {
   bringFrom: '{{filament}} mitbringen ({{place}})',
   noSpare: 'Keine weitere Spule {{filament}} erfasst',
   then: 'Danach: {{steps}}',
+  moreModels_one: '1 weiteres Modell wartet aus demselben Grund',
+  moreModels_other: '{{count}} weitere Modelle warten aus demselben Grund',
   more_one: '1 weiteren Eintrag anzeigen',
   more_other: 'Mehr anzeigen ({{count}})',
   finishing: 'Als Nächstes fertig',

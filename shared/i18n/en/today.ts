@@ -17,6 +17,8 @@ export const today = {
   bringFrom: 'Bring {{filament}} from {{place}}',
   noSpare: 'No spare {{filament}} on record',
   then: 'Then: {{steps}}',
+  moreModels_one: '1 more model waits for the same reason',
+  moreModels_other: '{{count}} more models wait for the same reason',
   more_one: 'Show 1 more',
   more_other: 'Show more ({{count}})',
   finishing: 'Finishing next',
