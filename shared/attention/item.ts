@@ -250,7 +250,16 @@ export const ITEM_SCHEMAS = [
       .meta({ description: 'The customers whose parts are on the plate. Several orders can share one.' }),
     destinations: z
       .object({
-        orders: z.array(z.object({ order: z.string(), customer: z.string(), parts: z.int() })).readonly(),
+        orders: z
+          .array(
+            z.object({
+              order: z.string(),
+              externalId: z.string().nullable(),
+              customer: z.string(),
+              parts: z.int(),
+            }),
+          )
+          .readonly(),
         toStock: z.int(),
         toDiscard: z
           .int()

@@ -8,6 +8,7 @@ import { formatWait } from '../dispatch/messages.ts';
 import { causeOf, nearestOf } from '../dispatch/waits.ts';
 import { NEEDS_CLEARING } from '../domain/machines/schema.ts';
 import { ownModelName } from '../domain/machines/models.ts';
+import { orderNumberOf } from '../domain/orders/number.ts';
 import type { AttemptReason } from '../domain/printers/connection-schema.ts';
 import { joinFacts } from '../i18n/bidi.ts';
 import { attention } from '../i18n/en/attention.ts';
@@ -26,8 +27,8 @@ export function formatDestinations(
   { orders, toStock, toDiscard }: Destinations,
 ): string {
   const kept = andList([
-    ...orders.map(({ order, customer, parts }) =>
-      t('packing.forOrder', { number: number(parts), customer, order }),
+    ...orders.map(({ order: id, externalId, customer, parts }) =>
+      t('packing.forOrder', { number: number(parts), customer, id: orderNumberOf({ id, externalId }) }),
     ),
     ...(toStock > 0 ? [t('packing.toStock', { number: number(toStock) })] : []),
   ]);

@@ -30,3 +30,8 @@ it('names the customer who gets the parts of a cancelled order', () => {
   const shop = finishedPlate(24, 'Ann', 'Bo').do({ type: 'order.cancel', id: 'O-Ann' });
   expect(details(shop)).toEqual(['24 for Bo (O-Bo)']);
 });
+
+it("calls an order by its store's number, also outside a window", () => {
+  const shop = finishedPlate(24, 'Hal').do({ type: 'order.edit', id: 'O-Hal', externalId: 'etsy:3100106' });
+  expect(details(shop)).toEqual(['24 for Hal (3100106)']);
+});

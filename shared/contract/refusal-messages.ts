@@ -133,7 +133,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   tooManyOptions: ({ t }, params) => t('refusals.tooManyOptions', params),
   textCount: ({ t }, params) => t('refusals.textCount', params),
   noSuchLine: ({ t }, params) => t('refusals.noSuchLine', params),
-  duplicateExternalId: ({ t }, params) => t('refusals.duplicateExternalId', params),
+  duplicateExternalId: ({ t }, { order }) => t('refusals.duplicateExternalId', { id: order }),
   duplicateSku: ({ t }, params) => t('refusals.duplicateSku', params),
   duplicateVariant: ({ t }, params) => t('refusals.duplicateVariant', params),
   boughtPart: ({ t }, params) => t('buying.refusals.boughtPart', params),

@@ -5,6 +5,7 @@ import type { PrinterProblem } from '#shared/contract/printer-status.ts';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import { ENGLISH, type Translator, withNames } from '#shared/i18n/translator.ts';
 import type { Shop } from '#shared/domain/model.ts';
+import { orderNumberIn } from '#shared/domain/orders/number.ts';
 import type { Blocker } from '#shared/domain/preflight/schema.ts';
 import type { Refusal, RefusalCode } from '#shared/domain/results.ts';
 import { HttpError } from '../errors.ts';
@@ -36,9 +37,9 @@ const STATUS: Readonly<Partial<Record<RefusalCode, 403 | 404 | 409>>> = {
   superseded: 409,
 };
 
-/** Messages show printers by name. Their parameters keep the ids. */
-export const translatorFor = ({ printers }: Pick<Shop, 'printers'>): Translator =>
-  withNames(ENGLISH, { printerName: printerNames(printers) });
+/** Messages show printers by name, and orders by their store's number. Their parameters keep the ids. */
+export const translatorFor = ({ printers, orders }: Pick<Shop, 'printers' | 'orders'>): Translator =>
+  withNames(ENGLISH, { printerName: printerNames(printers), orderName: (id) => orderNumberIn(orders, id) });
 
 /** @param blockers why a start was refused; used unless the refusal lists its own blockers */
 export function refusalToHttpError(

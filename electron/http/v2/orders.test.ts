@@ -164,3 +164,16 @@ it('estimates an order that has been archived as saving would treat it', async (
   });
   expect((await estimate('/orders/O-0001', { note: 'Gift' })).status).toBe(200);
 });
+
+it("calls an order by its store's number in a refusal, unless that number is the problem", async () => {
+  const externalId = 'etsy:3100106';
+  await write(served, 'POST', '/orders', { customer: 'Hal', externalId, lines: hooks(1) });
+  await write(served, 'POST', '/orders', { customer: 'Ada', lines: hooks(1) });
+  expect((await write(served, 'POST', '/orders/O-0001/ship', {})).body).toMatchObject({
+    detail: 'Nothing is ready to ship for 3100106.',
+    params: { order: 'O-0001' },
+  });
+  expect((await write(served, 'PATCH', '/orders/O-0002', { externalId })).body).toMatchObject({
+    detail: 'Order O-0001 already has this external ID.',
+  });
+});

@@ -21,7 +21,7 @@ import { useReplica } from '../../store/replica/replica-store.ts';
 import { useTotals } from '../dispatch/plan-store.ts';
 import { JobThumbnail } from '../files/thumbnail.tsx';
 import { formatBuyersText } from '../orders/format-order.ts';
-import { formatOwner } from '../orders/job-owner.tsx';
+import { useOwner } from '../orders/job-owner.tsx';
 import { useLineOfJob } from '../orders/line-values.tsx';
 import { reportedProgressOf } from '../printers/progress-selectors.ts';
 import { useSubmitter } from './approval.tsx';
@@ -164,9 +164,8 @@ function Byline({ job }: JobProps) {
   const line = useLineOfJob(job.id);
   const typed = line && ifShort(formatBuyersText(line), MAX_NOTE);
   const quoted = typed && translator.t('optionScreens.quoted', { value: typed });
-  const texts = [quoted, formatOwner(translator, job), submitter, ifShort(job.note, MAX_NOTE)].filter(
-    Boolean,
-  );
+  const owner = useOwner(job);
+  const texts = [quoted, owner, submitter, ifShort(job.note, MAX_NOTE)].filter(Boolean);
   return (
     <p className="job-detail job-byline">
       <SavingIndicator subject="job" id={job.id} />

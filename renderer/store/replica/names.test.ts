@@ -1,6 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
-import { formatDestinations } from '#shared/attention/printer-messages.ts';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { order, OrderShop, product } from '#shared/domain/testing/orders.ts';
 import { createTranslator, ENGLISH, withNames } from '#shared/i18n/translator.ts';
@@ -66,14 +65,10 @@ it('calls a spool by its filament, by its label if another has that name too, an
   );
 });
 
-it("calls an order by its store's number, on a plate and in a refusal", () => {
+it("calls an order by its store's number in a refusal", () => {
   const lines = [{ sku: 'LID', quantity: 1 }];
   const { orders } = new OrderShop().do(product(), order('O-0007', lines, { externalId: 'etsy:3100106' }));
   useReplica.setState(({ tables }) => ({ tables: { ...tables, orders } }));
-  const forOrder = { order: 'O-0007', customer: 'Hal Ito', parts: 2 };
-  expect(formatDestinations(translator, { orders: [forOrder], toStock: 0, toDiscard: 0 })).toBe(
-    '2 for Hal Ito (3100106)',
-  );
   expect(formatRefusal(translator, { code: 'nothingToShip', params: { order: 'O-0007' } })).toBe(
     'Nothing is ready to ship for 3100106.',
   );

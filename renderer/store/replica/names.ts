@@ -2,7 +2,7 @@
 import type { StoreApi } from 'zustand';
 import { shallow } from 'zustand/shallow';
 import { productName } from '#shared/contract/refusal-messages.ts';
-import { orderNumberOf } from '#shared/domain/orders/number.ts';
+import { orderNumberIn } from '#shared/domain/orders/number.ts';
 import { modelName } from '#shared/domain/machines/models.ts';
 import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import type { Names } from '#shared/i18n/translator.ts';
@@ -23,10 +23,7 @@ export function jobView(job: Job | undefined): JobView | undefined {
 
 export const jobName = (id: string): string => jobView(useReplica.getState().tables.jobs.get(id))?.name ?? id;
 
-function orderName(id: string): string {
-  const order = useReplica.getState().tables.orders.get(id);
-  return order ? orderNumberOf(order) : id;
-}
+const orderName = (id: string): string => orderNumberIn(useReplica.getState().tables.orders, id);
 
 const colourNames = weakMemo((filaments: Shop['filaments']) =>
   distinct([...filaments.values()].flatMap(({ colour, retired }) => (retired ? [] : colour.toLowerCase()))),

@@ -1,8 +1,12 @@
 /** Finding and using orders that are no longer in the window's tables. */
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { RECENT_ORDERS } from '#shared/domain/state/archive-append.ts';
+import { samplePath } from '#electron/files/slicer/testing/files.ts';
+import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
+import { expectText, goTo, jobOf } from '../support/pages.ts';
 
 const closed = (id: string, customer: string): CommandInput[] => [
   { type: 'order.create', id, customer, externalId: `#${id}`, lines: [{ sku: 'kit', quantity: 1 }] },
@@ -72,4 +76,22 @@ it('knows its customer and its reference in the form', async () => {
       return reference.getAttribute('aria-invalid');
     })
     .toBe('true');
+});
+
+it("shows its store's number with its jobs", async () => {
+  const url = fixture().shop.url(1);
+  const body = readFileSync(samplePath('cable-clips.gcode'), 'utf8');
+  const response = await fetchAsOwner(`${url}/api/v2/files?name=clips.gcode`, { method: 'POST', body });
+  const lines = [{ fileId: ((await response.json()) as { id: string }).id, quantity: 1 }];
+  await seedAsOwner(url, [
+    { type: 'order.create', id: 'sold', customer: 'Hal Ito', externalId: 'etsy:3100106', lines },
+    { type: 'order.cancel', id: 'sold' },
+    ...Array.from({ length: RECENT_ORDERS }, (_, n) => closed(`L-${n}`, 'Later')).flat(),
+  ]);
+  const page = await openOrders();
+  await goTo(page, 'Jobs');
+  await page.getByRole('searchbox', { name: 'Search jobs' }).fill('hal ito');
+  await expectText(jobOf(page, 'J-0001'), '3100106');
+  await page.evaluate(() => (location.hash = '#/jobs/J-0001'));
+  await page.getByRole('link', { name: /Hal Ito.*3100106/ }).waitFor();
 });

@@ -15,7 +15,7 @@ import { neededParts, type Order } from '../orders/schema.ts';
 import { sumBy } from '../../lib/arrays.ts';
 
 export type Destinations = Readonly<{
-  orders: readonly Readonly<{ order: Id; customer: string; parts: number }>[];
+  orders: readonly Readonly<{ order: Id; externalId: string | null; customer: string; parts: number }>[];
   toStock: number;
   /** Good parts that nobody can use: those of a scrapped version, and personalised spares. */
   toDiscard: number;
@@ -90,6 +90,7 @@ export function destinationsOf(shop: Records, print: Print, badParts = 0): Desti
   );
   const orders = [...byOrder].map(([order, rows]) => ({
     order,
+    externalId: rows[0]?.externalId ?? null,
     customer: rows[0]?.customer ?? '',
     parts: sumBy(rows, 'parts'),
   }));
@@ -119,8 +120,8 @@ function destinationsOfShare(shop: Records, print: Share, badParts: number): Des
   const partsByOrder = new Map<Order, number>(ownClaim ? [[ownClaim.order, forOwnOrder]] : []);
   for (const claim of claims) addTo(partsByOrder, claim.order, countOf(covers.get(claim)?.taken ?? []));
   return {
-    orders: [...partsByOrder].flatMap(([{ id, customer }, parts]) =>
-      parts > 0 ? { order: id, customer, parts } : [],
+    orders: [...partsByOrder].flatMap(([{ id, externalId, customer }, parts]) =>
+      parts > 0 ? { order: id, externalId, customer, parts } : [],
     ),
     toStock: countOf(stock),
     toDiscard: good - kept,

@@ -53,6 +53,14 @@ describe('a plate that comes back', () => {
     expect(ALL.map((id) => shop.job(shop.jobOf(id)).status)).toEqual(['Done', 'Done', 'Done']);
   });
 
+  test("gives each order's number in its store, for sorting the parts", () => {
+    shop.returnPlate(ALL).do({ type: 'order.edit', id: 'Bob', externalId: 'etsy:7' });
+    startAs('Ann');
+    end();
+    const { orders = [] } = destinationsOf(shop, shop.lastPrint()) ?? {};
+    expect(orders.map(({ externalId }) => externalId)).toEqual([null, 'etsy:7', null]);
+  });
+
   test('claims its filament once', () => {
     shop.returnPlate(ALL);
     const [claimedMg = 0] = new Allocation(shop).byFilament().values();

@@ -17,3 +17,7 @@ export const customerReferenceOf = ({ externalId }: Pick<Order, 'externalId'>) =
  */
 export const orderNumberOf = (order: Pick<Order, 'id' | 'externalId'>): string =>
   customerReferenceOf(order) ?? order.id;
+
+/** The number of the order with this id. One that is not among `orders` keeps its id. */
+export const orderNumberIn = (orders: ReadonlyMap<string, Order>, id: string): string =>
+  orderNumberOf(orders.get(id) ?? { id, externalId: null });

@@ -60,7 +60,7 @@ export const orderScreens: Translation<typeof english> = {
     filtered: 'Eine andere Suche oder einen anderen Status versuchen.',
   },
   form: {
-    edit: 'Bestellung {{order}} bearbeiten',
+    edit: 'Bestellung {{id}} bearbeiten',
     create: 'Bestellung anlegen',
     knownCustomer: 'Wird als „{{name}}“ gespeichert.',
     lines: 'Positionen',

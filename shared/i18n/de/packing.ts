@@ -21,6 +21,6 @@ export const packing: Translation<typeof english> = {
   pickedOne: '{{name}} geholt',
   bought: 'Zukaufteil',
   replaced: 'Ersatz',
-  forOrder: '{{number}} für {{customer}} ({{order}})',
+  forOrder: '{{number}} für {{customer}} ({{id}})',
   toStock: '{{number}} ins Lager',
 };

@@ -130,7 +130,7 @@ export const refusals: Translation<typeof english> = {
   textCount:
     'Der Text nennt {{entries}}, die Menge ist aber {{quantity}}. Den Text so ändern, dass er für jedes Stück einen Eintrag hat.',
   noSuchLine: 'Die Bestellung hat keine Position {{line}}. Vielleicht wurde sie inzwischen geändert.',
-  duplicateExternalId: 'Die Bestellung {{order}} hat bereits diese externe ID.',
+  duplicateExternalId: 'Die Bestellung {{id}} hat bereits diese externe ID.',
   duplicateSku: 'Die SKU {{sku}} gehört bereits zu {{name}}.',
   duplicateVariant: 'Die Variante {{name}} ist zweimal angegeben.',
   otherPart:

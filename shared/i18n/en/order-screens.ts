@@ -52,7 +52,7 @@ export const orderScreens = {
     filtered: 'Try another search or status.',
   },
   form: {
-    edit: 'Edit order {{order}}',
+    edit: 'Edit order {{id}}',
     create: 'Create order',
     knownCustomer: 'Will be saved as “{{name}}”.',
     lines: 'Items',

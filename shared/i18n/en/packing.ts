@@ -19,6 +19,6 @@ export const packing = {
   pickedOne: 'Picked {{name}}',
   bought: 'Bought part',
   replaced: 'Replacement',
-  forOrder: '{{number}} for {{customer}} ({{order}})',
+  forOrder: '{{number}} for {{customer}} ({{id}})',
   toStock: '{{number}} to stock',
 } as const;

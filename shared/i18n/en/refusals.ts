@@ -117,7 +117,7 @@ export const refusals = {
   textCount:
     'The text lists {{entries}}, but the quantity is {{quantity}}. Edit it so that it has one for each.',
   noSuchLine: 'The order has no line {{line}}. Someone may have changed it.',
-  duplicateExternalId: 'Order {{order}} already has this external ID.',
+  duplicateExternalId: 'Order {{id}} already has this external ID.',
   duplicateSku: 'The SKU {{sku}} already belongs to {{name}}.',
   duplicateVariant: 'The variant {{name}} is given twice.',
   otherPart:

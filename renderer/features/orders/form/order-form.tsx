@@ -1,5 +1,6 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
+import { orderNumberOf } from '#shared/domain/orders/number.ts';
 import type { TimedEstimate } from '#shared/dispatch/answers.ts';
 import { withFirmOffer } from '#shared/dispatch/quote-offer.ts';
 import type { Attachment } from '#shared/domain/files/attachment-schema.ts';
@@ -73,7 +74,7 @@ export function OrderForm({ order, parts = [], files = [], attachments = [], cus
   const canQuote = useAllows()('jobs.manage') && order === undefined;
   return (
     <CommandForm
-      title={order ? t('orderScreens.form.edit', { order: order.id }) : t('orderScreens.new')}
+      title={order ? t('orderScreens.form.edit', { id: orderNumberOf(order) }) : t('orderScreens.new')}
       submit={t(order ? 'forms.save' : 'orderScreens.form.create')}
       wide
       edits={order !== undefined}
