@@ -120,6 +120,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   notForOrder: { code: 'notForOrder', params: { print: 'P-0001' } },
   notSlicedYet: { code: 'notSlicedYet', params: { name: 'Lid' } },
   sameVersion: { code: 'sameVersion', params: { name: 'Lid' } },
+  uncheckedSlice: { code: 'uncheckedSlice', params: { name: 'Lid' } },
   oldVersion: { code: 'oldVersion', params: { name: 'Lid' } },
   notShared: { code: 'notShared', params: { name: 'Lid' } },
   noTemplate: { code: 'noTemplate', params: { name: 'Lid' } },

@@ -174,6 +174,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   },
   notSlicedYet: ({ t }, params) => t('slicing.refusals.notSlicedYet', params),
   sameVersion: ({ t }, params) => t('slicing.refusals.sameVersion', params),
+  uncheckedSlice: ({ t }, params) => t('slicing.refusals.uncheckedSlice', params),
   oldVersion: ({ t }, params) => t('slicing.refusals.oldVersion', params),
   noModel: ({ t }, params) => t('slicing.refusals.noModel', params),
   notShared: ({ t }, params) => t('personalised.refusals.notShared', params),

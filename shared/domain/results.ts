@@ -171,6 +171,7 @@ export type Refusal =
   | RefusalOf<'partsShipped', { order: Id }>
   | RefusalOf<'notLatestShipment', { order: Id }>
   | RefusalOf<'notSlicedYet', { name: string }>
+  | RefusalOf<'uncheckedSlice', { name: string }>
   | RefusalOf<'sameVersion', { name: string }>
   | RefusalOf<'oldVersion', { name: string }>
   | RefusalOf<'noModel', { name: string }>

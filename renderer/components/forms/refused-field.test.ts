@@ -184,6 +184,7 @@ const CASES: {
   duplicateVariant: [[job, { code: 'duplicateVariant', params: { name: 'Large' } }, null]],
   notSlicedYet: [[job, { code: 'notSlicedYet', params: { name: 'Lid' } }, null]],
   sameVersion: [[job, { code: 'sameVersion', params: { name: 'Lid' } }, null]],
+  uncheckedSlice: [[job, { code: 'uncheckedSlice', params: { name: 'Lid' } }, null]],
   oldVersion: [[job, { code: 'oldVersion', params: { name: 'Lid' } }, null]],
   notShared: [[job, { code: 'notShared', params: { name: 'Lid' } }, null]],
   noTemplate: [[job, { code: 'noTemplate', params: { name: 'Lid' } }, null]],

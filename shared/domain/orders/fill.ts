@@ -4,7 +4,7 @@ import { actorCan } from '../access/actor.ts';
 import { isUsedByOthers } from '../access/ownership.ts';
 import { MaterialName } from '../filaments/schema.ts';
 import { accept, ById, command, edit, forbidden, isResult, refuse } from '../handler.ts';
-import { withoutSlice } from '../parts/handlers.ts';
+import { checkApproved, withoutSlice } from '../parts/handlers.ts';
 import { canBeSameMaterial, libraryOf, lookUpPart, materialOf } from '../parts/plates.ts';
 import { awaitsFile, choiceOf, fileIdsIn, type Part, type PartPlate, refOf } from '../parts/schema.ts';
 import { Count, PlateIndex, PositiveMg } from '../quantities.ts';
@@ -111,6 +111,8 @@ export function fillLine(draft: Draft, body: Fill, meta: Meta, isPending = false
   const upload = findUpload(draft, body);
   if (upload && isResult(upload)) return upload;
   const isSameFile = old && body.fileId !== null && fileIdsIn(old.part).includes(body.fileId);
+  const unapproved = upload && !isSameFile && checkApproved(upload.part, upload.entry);
+  if (unapproved) return unapproved;
   const jobs = old?.item.jobs.flatMap((id) => draft.getLiveOrArchived('jobs', id) ?? []) ?? [];
   if (!isSameFile && isStarted(jobs) && !actorCan(draft, meta, 'jobs.manage'))
     return forbidden('jobs.manage');

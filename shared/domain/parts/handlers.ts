@@ -40,6 +40,7 @@ import {
   withFile,
 } from './plates.ts';
 import {
+  awaitsReview,
   isPrintable,
   isSamePlate,
   MAX_PART_PLATES,
@@ -132,6 +133,12 @@ export function putPlate(draft: Draft, id: Id, plate: PartPlate): void {
 /** Makes a plate that PrintRaft sliced an ordinary one, which no longer depends on a model. */
 export const withoutSlice = ({ slice: _slice, ...entry }: PartPlate): PartPlate => entry;
 
+/** Returns a refusal for a slice that nobody has approved, since it would be printable in any other part. Otherwise null. */
+export const checkApproved = (holder: Part, entry: PartPlate | undefined): CommandResult | null =>
+  entry && (entry.slice?.isUnproven ?? awaitsReview(holder, entry))
+    ? refuse({ code: 'uncheckedSlice', params: { name: holder.name } })
+    : null;
+
 export const withoutDoubt = ({ mayBeNewVersion: _doubt, ...entry }: PartPlate): PartPlate => entry;
 
 /**
@@ -156,7 +163,11 @@ export function takePlate(
   if (isOldVersionOfOther(draft, found.part, id))
     return refuse({ code: 'oldVersion', params: { name: found.part.name } });
   const refusal =
-    found.part.id === id ? null : (checkShareable(found.part) ?? checkShareable(draft.get('parts', id)));
+    found.part.id === id
+      ? null
+      : (checkShareable(found.part) ??
+        checkShareable(draft.get('parts', id)) ??
+        checkApproved(found.part, found.entry));
   if (refusal !== null) return refusal;
   const isCorrection = found.part.id === id && (quantity ?? weightMg) !== undefined;
   const keepsSource = isCorrection || (found.part.id === id && found.entry.slice !== undefined);

@@ -15,6 +15,7 @@ import {
   withInheritedFigures,
   isOldVersionOfOther,
   mergeInto,
+  checkApproved,
   checkShareable,
   putPlate,
   requirePart,
@@ -76,6 +77,8 @@ export const revisePart = command(
         return refuse({ code: 'oldVersion', params: { name: part.name } });
       if (fileId === model && entry) return refuse({ code: 'noModel', params: { name: part.name } });
       if (fileId === old.model?.fileId) return refuse({ code: 'sameVersion', params: { name: old.name } });
+      const unapproved = checkApproved(part, entry);
+      if (unapproved !== null) return unapproved;
       holders.push(part);
     }
     const [first] = holders;

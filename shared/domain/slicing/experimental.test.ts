@@ -1,5 +1,6 @@
 /** Profiles from Bambu Studio and OrcaSlicer, which have to prove themselves. */
 import { describe, expect, it } from 'vitest';
+import type { CommandInput } from '../commands.ts';
 import type { FileMetadata } from '../files/schema.ts';
 import { file, fileId, model, NO_SLICER, plate, slicerReport } from '../testing/files.ts';
 import { order } from '../testing/orders.ts';
@@ -130,10 +131,41 @@ describe("a profile's first plate", () => {
     expect(slicesToReview(shop.do(claimNext(shop, V9)), shop.clip())).toMatchObject([{ quantity: 2 }]);
   });
 
+  it.each<[string, (fileId: string) => CommandInput]>([
+    ['a new part', (id) => ({ type: 'part.create', name: 'Hook', plates: [{ fileId: id }] })],
+    ['another part', (id) => ({ type: 'part.setPlate', id: 'PT-0001', fileId: id })],
+    [
+      'a new version',
+      (id) => ({ type: 'part.revise', id: CLIP_PART, plates: [{ fileId: id }], oldPartsGood: true }),
+    ],
+    ["an order's line", (id) => ({ type: 'order.fill', id: 'P', line: 1, fileId: id })],
+  ])('goes to %s only once it is approved', (_, moving) => {
+    const shop = openShop().do(tested(), order('P', [{ sku: 'UNKNOWN', quantity: 1 }]));
+    const result = claimNext(shop);
+    const move = moving(result.file.id);
+    expect(shop.do(result).refusal(move)).toEqual({
+      code: 'uncheckedSlice',
+      params: { name: shop.clip().name },
+    });
+    expect(shop.do(approve).try(move)).toMatchObject({ ok: true });
+  });
+
   it('is unproven again if its approval is undone', () => {
     const shop = openShop().do(tested());
     shop.do(claimNext(shop), approve).undo();
     expect(shop.stateOf()).toEqual({ code: 'review', doubt: 'unproven' });
     expect(shop.files.get(fileId('studio'))?.approvedVersions).toEqual([]);
+  });
+});
+
+it("keeps a model's first slice in its part until it is approved, with a profile that has every model checked", () => {
+  const shop = new ModelShop().addProfile('review').do(order('O', [{ part: CLIP_PART, quantity: 5 }]));
+  shop.sliceAll();
+  const slice = { fileId: shop.clip().plates[0]?.fileId ?? '', quantity: 4 };
+  expect(shop.refusal({ type: 'part.setPlate', id: 'PT-0001', ...slice })).toMatchObject({
+    code: 'uncheckedSlice',
+  });
+  expect(shop.do({ type: 'part.setPlate', id: CLIP_PART, ...slice }).stateOf()).toMatchObject({
+    code: 'review',
   });
 });

@@ -171,6 +171,7 @@ export const slicing: Translation<typeof english> = {
   },
   refusals: {
     notSlicedYet: '{{name}} ist noch nicht geslict. In eine Bestellung aufnehmen oder zuerst slicen.',
+    uncheckedSlice: 'Diese Platte ist noch nicht freigegeben. Zuerst das Slicing von {{name}} prüfen.',
     oldVersion: 'Diese Datei ist eine frühere Version von {{name}} und kann zu keinem anderen Teil gehören.',
     sameVersion: '{{name}} hat dieses Modell bereits.',
     noModel: '{{name}} hat kein Modell.',

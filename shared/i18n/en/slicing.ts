@@ -162,6 +162,7 @@ export const slicing = {
   },
   refusals: {
     notSlicedYet: '{{name}} has not been sliced yet. Put it on an order, or slice it first.',
+    uncheckedSlice: 'Nobody has approved this plate yet. Check the slice of {{name}} first.',
     oldVersion: 'This file is an earlier version of {{name}}, so it cannot go to another part.',
     sameVersion: '{{name}} already has this model.',
     noModel: '{{name}} has no model.',
