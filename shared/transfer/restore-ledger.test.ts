@@ -10,6 +10,7 @@ import { fileId } from '../domain/testing/files.ts';
 import { BOX, LID, order, OrderShop, product } from '../domain/testing/orders.ts';
 import { plateFile } from '../domain/testing/parts.ts';
 import { ShopFixture } from '../domain/testing/shop-fixture.ts';
+import { connected, line } from '../domain/testing/stores.ts';
 import { exportShop } from './export.ts';
 import { planFileSteps } from './import-file.ts';
 
@@ -196,4 +197,21 @@ it("keeps an order's work, its accepted quote and the names of its attachments",
   );
   const { work, terms, attachments, acceptedQuote } = shop.order('O');
   expect(imported(shop).into.orders.get('O')).toMatchObject({ work, terms, attachments, acceptedQuote });
+});
+
+it("brings a return of which a store's refund has left only one part to be replaced", () => {
+  const { shop, sync } = connected();
+  const id = 'O-0001';
+  sync('paid', [line('LID', 4)])
+    .printPlates('J-0001')
+    .do(
+      { type: 'order.ship', id },
+      { type: 'order.return', id, items: [{ item: 0, parts: 2 }], replace: true },
+    );
+  sync('paid', [line('LID', 3)]);
+  expect(imported(shop).into.orders.get(id)).toMatchObject({
+    state: 'open',
+    items: [{ replacements: 1 }],
+    returns: [{ replace: true }, { replace: false }],
+  });
 });

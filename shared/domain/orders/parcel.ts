@@ -29,7 +29,7 @@ export const itemsOf = (order: Order, { id }: Pick<OrderLine, 'id'>): readonly O
   itemsByLine(order).get(id) ?? [];
 
 /** How many replacements for returned parts have yet to be shipped. */
-const dueReplacements = (order: Order, item: OrderItem): number =>
+export const dueReplacements = (order: Order, item: OrderItem): number =>
   isActive(order) && item.replacements > 0
     ? item.replacements - (countOf(item.shipped) - item.perUnit * shippedUnits(order, { id: item.line }))
     : 0;

@@ -166,6 +166,56 @@ describe('after shipping', () => {
     expect([salesByLine(shop, id, before - 100), salesByLine(shop, id)]).toEqual([[8_000], [0]]);
   });
 
+  describe.each(['paid', 'shipped'] as const)(
+    'in an order that the store calls %s, a refunded unit',
+    (status) => {
+      function delivered() {
+        const store = sold(8, 8_000);
+        store.shop.printPlates('J-0001', 2);
+        store.ship(8);
+        store.read(status);
+        const takeBack = (parts: number, replace: boolean) =>
+          store.shop.do({ type: 'order.return', id, items: [{ item: 0, parts }], replace });
+        const toPrint = () =>
+          sumBy(store.shop.openJobs(), ({ parts, goodParts }) => (parts ?? 0) - goodParts);
+        return { ...store, takeBack, toPrint };
+      }
+
+      it('is no longer replaced', () => {
+        const { shop, refund, read, price, takeBack, toPrint } = delivered();
+        takeBack(2, true);
+        const after = () => [shop.order(id).state, toPrint(), price(), shop.stock(), ledgerViolations(shop)];
+        refund(1, status);
+        read(status);
+        expect(after()).toEqual(['open', 1, 7_000, 0, []]);
+        refund(1, status);
+        expect(after()).toEqual(['delivered', 0, 6_000, 0, []]);
+      });
+
+      it('leaves a replacement that is printed already in stock', () => {
+        const { shop, refund, takeBack } = delivered();
+        takeBack(2, true).printPlates(shop.openJobs()[0]?.id ?? '');
+        expect([refund(2, status).order(id).state, shop.stock()]).toEqual(['delivered', 4]);
+      });
+
+      it('is first one that came back for a refund', () => {
+        const { refund, takeBack, toPrint } = delivered();
+        takeBack(1, false);
+        takeBack(1, true);
+        refund(1, status);
+        expect(toPrint()).toBe(1);
+      });
+
+      it('leaves a replacement that was promised later', () => {
+        const { refund, read, takeBack, toPrint } = delivered();
+        refund(1, status);
+        takeBack(1, true);
+        read(status);
+        expect(toPrint()).toBe(1);
+      });
+    },
+  );
+
   it('a refund that was entered here and then made in the store counts once', () => {
     const { shop, ship, refund } = sold(4, 4_000);
     shop.printPlates('J-0001');
@@ -267,6 +317,18 @@ describe('a refund of one of three named tags', () => {
     shop.do({ type: 'order.refund', id, line: 4, units: 1 });
     expect([read().order(id).state, price()]).toEqual(['ready', 2_000]);
     expect(salesByLine(read('shipped'), id)).toEqual([1_000, 1_000, 0]);
+  });
+
+  it.each([
+    [1, 2],
+    [2, 0],
+  ])('with two to be replaced, a refund of %i leaves %i to print', (units, left) => {
+    const { shop, refund } = printed();
+    const items = [0, 1].map((position) => ({ item: shop.order(id).items.length - 3 + position, parts: 1 }));
+    shop
+      .printPlates('J-0003')
+      .do({ type: 'order.ship', id }, { type: 'order.return', id, items, replace: true });
+    expect(refund(units).openJobs()).toHaveLength(left);
   });
 
   it('ships with the answer if the store has completed the order', () => {

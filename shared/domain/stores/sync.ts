@@ -237,7 +237,11 @@ function followOrder(draft: Draft, store: Store, given: StoreOrder, meta: Meta):
   if (status === 'hidden') return isActive(order) ? status : null;
   // A former leader's report may arrive after a newer one from its successor.
   if (status === 'other' || modifiedAt < (source?.modifiedAt ?? 0)) return null;
-  if (state === 'delivered' && (source === null || status === 'shipped')) return null;
+  if (state === 'delivered' && (source === null || status === 'shipped')) {
+    // A refund that was not recorded now would later call off a replacement that was promised after it.
+    followRefundedUnits(draft, order, given);
+    return null;
+  }
   if (status === 'paid') return followPaid(draft, store, order, given, meta);
   if (status === source?.status && status !== 'shipped') return null;
   updateSource(draft, store, order, given, {});
