@@ -1,8 +1,12 @@
 /** Turns a line from a store or a file into the line of an order. Its product's options then say what its values mean. */
 import { assignOptions, optionContextIn, PERSONALISATION } from '../catalogue/configure.ts';
+import { skuWithoutColour } from '../catalogue/listing-sku.ts';
 import { MAX_SKU, type Product } from '../catalogue/schema.ts';
+import { titleOf } from '../catalogue/title.ts';
+import { isIgnoredSku } from '../orders/lookup.ts';
 import type { Draft } from '../state/draft.ts';
 import { bySku } from '../state/keys.ts';
+import { sameText } from '../text.ts';
 import type { StoreLine } from './schema.ts';
 import { type AskedFor, keptValues } from './values.ts';
 
@@ -10,9 +14,18 @@ const toSkuText = (text: string) => text.replace(/\s+/g, ' ').trim().slice(0, MA
 
 const hasProduct = (draft: Draft, sku: string) => draft.find('products', bySku(sku)).length > 0;
 
-/** The line's SKU. Without one, its listing serves as the SKU, or its title if a product has that as its SKU. */
-const skuOf = (draft: Draft, { sku, listing, title }: StoreLine) =>
-  toSkuText(sku ?? (listing === null || hasProduct(draft, toSkuText(title)) ? title : listing));
+/**
+ * The line's SKU. Without one, its listing serves as the SKU, or its title if a product has that as its SKU. A new SKU for
+ * a colour means its listing's product: a blue Bookmark with the SKU BOOK-BLU is the Bookmark that has the SKU BOOK.
+ */
+function skuOf(draft: Draft, { sku, listing, title, values }: StoreLine): string {
+  if (sku === null)
+    return toSkuText(listing === null || hasProduct(draft, toSkuText(title)) ? title : listing);
+  const own = toSkuText(sku);
+  const stem = hasProduct(draft, own) || isIgnoredSku(draft, own) ? undefined : skuWithoutColour(own, values);
+  const isListing = ({ name }: Product) => sameText(titleOf(name), titleOf(title));
+  return stem !== undefined && draft.find('products', bySku(stem)).some(isListing) ? stem : own;
+}
 
 export const productOf = (draft: Draft, line: StoreLine): Product | undefined =>
   draft.find('products', bySku(skuOf(draft, line)))[0];

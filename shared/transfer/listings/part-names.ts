@@ -9,6 +9,8 @@ import { type Library, platesOf } from '../../domain/parts/plates.ts';
 import { distinct } from '../../lib/arrays.ts';
 import { getOrAdd } from '../../lib/maps.ts';
 
+type Titled = Pick<Listing, 'title' | 'skus'>;
+
 /** `NameTags_10cm` has the words name, tag, 10 and cm. */
 const wordsOf = (text: string): string[] =>
   (
@@ -24,7 +26,7 @@ const PERSONALISED = /\b(?:personn?ali[sz]\w*|custom(?:i[sz]\w+)?|mit (?:wunsch)
 const FILLER = /\b3d[ -]?(?:print(?:ed)?|druck|gedruckte?[rs]?)\b|\btemplate\b/gi;
 
 /** "Custom" alone may mean no more than a choice of colours. */
-export const saysPersonalised = ({ title }: Listing): boolean =>
+export const saysPersonalised = ({ title }: Titled): boolean =>
   /personn?ali[sz]|custom (?:name|text)|mit (?:wunsch)?namen?/i.test(title);
 
 const plainWords = (name: string) => wordsOf(name.replace(PERSONALISED, ' ').replace(FILLER, ' '));
@@ -78,7 +80,7 @@ const runsOf = (words: readonly string[]) =>
 const EXACT = 1_000;
 
 /** Returns how well some words name the listing: `EXACT`, less for a likeness, or 0. */
-function scorer({ title, skus }: Listing) {
+function scorer({ title, skus }: Titled) {
   const short = plainWords(titleOf(title));
   const whole = plainWords(title);
   const names = new Set([short, whole, ...skus.map(wordsOf)].map((words) => words.join('')));
@@ -115,7 +117,7 @@ function isOneThing(library: Library, parts: readonly Part[]): boolean {
 export type NamedParts = Readonly<{ parts: readonly Part[]; isExact: boolean; isOneThing: boolean }>;
 
 /** Returns, for a listing, a function that finds the parts whose names also have some values, such as its Large. */
-export function partFinder(shop: Pick<Shop, 'parts' | 'files'>, listings: readonly Listing[]) {
+export function partFinder(shop: Pick<Shop, 'parts' | 'files'>, listings: readonly Titled[]) {
   const named = [...shop.parts.values()]
     .filter((part) => part.personal === null && part.supersededBy === null && part.submittedBy === null)
     .filter((part) => part.model !== null || part.template !== null || platesOf(shop, part).length > 0)
@@ -128,7 +130,7 @@ export function partFinder(shop: Pick<Shop, 'parts' | 'files'>, listings: readon
   const scorers = new Map(listings.map((listing) => [listing, scorer(listing)]));
   const listed = new Set(scorers.values().flatMap(({ names }) => names));
 
-  return (listing: Listing) => {
+  return (listing: Titled) => {
     const { score, names, runs } = scorers.get(listing) ?? scorer(listing);
     const having = (wanted: Iterable<string>) => distinct([...wanted].flatMap((run) => byRun.get(run) ?? []));
     function bestOf(entries: typeof named, values: readonly string[]) {

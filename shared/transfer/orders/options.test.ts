@@ -25,6 +25,24 @@ it.each([
   expect(run(shop, csv).order('O-0001').dueAt).toBe(due && Date.parse(due));
 });
 
+it.each([
+  ['LID-BLU', 'Lid', 'Color:Blue', 'PD'],
+  ['LID_BLK', 'Lid, Gift', 'Color:Black', 'PD'],
+  ['LID-BLU', 'Jar', 'Color:Blue', null],
+  ['LID-XL', 'Lid', 'Color:Blue', null],
+  ['LID-LRG', 'Lid', 'Size:Large', null],
+])('takes the new SKU %s of a %s with %s for the product %s', (SKU, title, Variations, expected) => {
+  const csv = etsyCsv({ SKU, 'Item Name': title, Variations });
+  const shop = run(new OrderShop().do(product()), csv);
+  expect(firstLine(shop)).toMatchObject({ product: expected, sku: expected ? 'LID' : SKU });
+  expect(drain(planFileSteps('orders', csv, shop)).commands).toEqual([]);
+});
+
+it('leaves out a colour of a known listing if the shop does not print its SKU', () => {
+  const shop = new OrderShop().do(product(), { type: 'store.ignore', sku: 'LID-BLU' });
+  expect(run(shop, etsyCsv({ SKU: 'LID-BLU', Variations: 'Color:Blue' })).orders.size).toBe(0);
+});
+
 it("keeps the buyer's text out of the line's name, and decodes it", () => {
   const shop = run(new OrderShop().do(product()), etsyCsv({ Variations: 'Personalization:Jo&#39;s, =1+1' }));
   expect(firstLine(shop)).toMatchObject({

@@ -11,6 +11,7 @@ import { findPart, type Library, mainMaterial, platesOf } from '#shared/domain/p
 import { sameText } from '#shared/domain/text.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { distinctBy } from '#shared/lib/arrays.ts';
+import { partFinder } from '#shared/transfer/listings/part-names.ts';
 import { formatPurpose } from '../../products/options/option-values.ts';
 import { purposesFor } from '../../products/options/purposes.ts';
 import { printableParts } from '../../today/record-pickers.tsx';
@@ -78,6 +79,20 @@ export function partNamedAfter(
   const position = product.parts.findIndex((candidate) => candidate.part === part);
   const { open } = partsToChoose(product, optionCalled(product, question.option));
   return part === undefined || (position >= 0 && !open.includes(position)) ? undefined : { part, position };
+}
+
+/** For each unknown SKU, the part that is named like its listing, if there is just one. */
+export function partsNamedLike(
+  shop: Pick<Shop, 'parts' | 'files'>,
+  questions: readonly QuestionOf<'product'>[],
+): (string | undefined)[] {
+  if (questions.length === 0) return [];
+  const listings = questions.map(({ name, sku }) => ({ title: name, skus: [sku] }));
+  const finderFor = partFinder(shop, listings);
+  return listings.map((listing) => {
+    const { parts, isOneThing } = finderFor(listing)([]);
+    return isOneThing ? parts[0]?.id : undefined;
+  });
 }
 
 export function valueChoices(

@@ -85,6 +85,25 @@ it('asks about a new product, its options and their values in one go, and about 
   );
 });
 
+it("makes one product of the SKUs of a listing's colours, from the part with its name", () => {
+  const sold = (sku: string, name: string, Color: string) => ({ ...line(sku, { Color }), name });
+  const shop = new OrderShop().do(
+    order('A', [
+      sold('LID-WHI', 'Lid', 'White'),
+      sold('LID-BLK', 'Lid', 'Black'),
+      sold('LID-RED', 'Box', 'Red'),
+    ]),
+  );
+  const form = formFor(shop);
+  form.useAll();
+  form.save();
+  expect([...shop.products.values()]).toMatchObject([
+    { name: 'Lid', sku: 'LID', aliases: ['LID-WHI', 'LID-BLK'] },
+    { name: 'Box', sku: 'LID-RED', aliases: [] },
+  ]);
+  expect(printed(shop, 'A')).toEqual(['1 lid White', '1 lid Black', '1 box Red']);
+});
+
 it('suggests without choosing, and saves only what was answered', () => {
   const shop = new OrderShop().do(
     product(),

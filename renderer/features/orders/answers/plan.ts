@@ -12,8 +12,17 @@ import { TEXT_SHARES, type TextShare } from '#shared/domain/catalogue/listed-tex
 import { OptionName } from '#shared/domain/catalogue/option-input.ts';
 import { nameKey, valueKey } from '#shared/domain/catalogue/option-names.ts';
 import { openQuestions, type Question, type QuestionShop } from '#shared/domain/orders/questions.ts';
-import { Colour, PartsPerProduct, type Product, productFields } from '#shared/domain/catalogue/schema.ts';
+import {
+  Colour,
+  PartsPerProduct,
+  type Product,
+  productFields,
+  skusOf,
+} from '#shared/domain/catalogue/schema.ts';
 import { titleOf } from '#shared/domain/catalogue/title.ts';
+import { skuWithoutColour } from '#shared/domain/catalogue/listing-sku.ts';
+import { isSameValue } from '#shared/domain/canonical.ts';
+import { bySku } from '#shared/domain/state/keys.ts';
 import { sameText } from '#shared/domain/text.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { getOrAdd } from '#shared/lib/maps.ts';
@@ -27,6 +36,7 @@ import {
   optionCalled,
   optionChoices,
   partNamedAfter,
+  partsNamedLike,
   partsToChoose,
   type QuestionOf,
   valueChoices,
@@ -88,6 +98,7 @@ class Plan {
   readonly #translator: Translator;
   readonly #shop: QuestionShop;
   readonly #values: Partial<Values>;
+  #usedSkus: ReadonlySet<string> | undefined;
   answered = 0;
 
   constructor(translator: Translator, shop: QuestionShop, values: Partial<Values>) {
@@ -134,9 +145,37 @@ class Plan {
     return { ...choices, question, field, chosen };
   }
 
-  askProduct(question: QuestionOf<'product'>): Row<QuestionOf<'product'>> {
-    const { sku, name, suggestion, lines } = question;
-    const suggested = suggestion === null ? undefined : `product/${suggestion}`;
+  #isUsed(sku: string): boolean {
+    const { products, orders } = this.#shop;
+    this.#usedSkus ??= new Set(
+      [
+        ...[...products.values()].flatMap(skusOf),
+        ...[...orders.values()].flatMap(({ lines }) => lines.flatMap((line) => line.sku ?? [])),
+      ].map(bySku),
+    );
+    return this.#usedSkus.has(bySku(sku));
+  }
+
+  /** BOOK-WHI and BOOK-BLK become one product with the SKU BOOK, if they have the same title and parts. */
+  #addProduct(
+    { sku: ordered, name: title, values, lines }: QuestionOf<'product'>,
+    parts: Product['parts'],
+  ): void {
+    const name = titleOf(title);
+    const stem = skuWithoutColour(ordered, values) ?? ordered;
+    const other = this.#said.get(NEW + bySku(stem))?.product;
+    const isStemFree = other ? other.name === name && isSameValue(other.parts, parts) : !this.#isUsed(stem);
+    const sku = isStemFree ? stem : ordered;
+    const priceCents = this.edits.line(lines.at(-1))?.priceCents ?? null;
+    const fields = { id: NEW + bySku(sku), sku, name, priceCents, parts, createdAt: 0 };
+    const { skus } = this.#about(newRecord(productFields, fields));
+    if (sku !== ordered) skus.push(ordered);
+  }
+
+  /** @param namedPart the part that is named like the item */
+  askProduct(question: QuestionOf<'product'>, namedPart: string | undefined): Row<QuestionOf<'product'>> {
+    const { sku, suggestion, lines } = question;
+    const suggested = suggestion === null ? namedPart && `part/${namedPart}` : `product/${suggestion}`;
     const row = this.#row(question, [valueKey(sku)], { choices: [], suggested });
     const [, type = row.chosen, id = ''] = /^(product|part)\/(.*)$/s.exec(row.chosen) ?? [];
     const product = this.#shop.products.get(id);
@@ -146,17 +185,7 @@ class Plan {
         mayNameColour(question, product) &&
         this.#parse(blankAsNull(Colour), detailField(row.field, 'colour'), '');
       if (colour) this.#addValue(product, MAIN_COLOUR.name, { value: colour, skus: [sku] });
-    } else if (type === 'part')
-      this.#about(
-        newRecord(productFields, {
-          id: NEW + sku,
-          sku,
-          name: titleOf(name),
-          priceCents: this.edits.line(lines.at(-1))?.priceCents ?? null,
-          parts: [partOf(id, this.#quantity(row.field, '1'))],
-          createdAt: 0,
-        }),
-      );
+    } else if (type === 'part') this.#addProduct(question, [partOf(id, this.#quantity(row.field, '1'))]);
     else if (type === LEAVE_OUT.once || type === LEAVE_OUT.always) {
       this.edits.remove(lines);
       if (type === LEAVE_OUT.always) this.#ignored.push({ type: 'store.ignore', sku });
@@ -304,8 +333,8 @@ class Plan {
       const { id, sku, name, priceCents } = said.product;
       if (!id.startsWith(NEW))
         return { type: 'product.answer', id, skus: said.skus, options: answersIn(said) };
-      const { parts, options } = answeredProduct(said);
-      return { type: 'product.create', sku, name, priceCents, parts, options } as SingleInput;
+      const { aliases, parts, options } = answeredProduct(said);
+      return { type: 'product.create', sku, aliases, name, priceCents, parts, options } as SingleInput;
     });
     // Answers change no line's id, whereas an edit may.
     return [...products, ...this.#ignored, ...this.edits.commands()];
@@ -332,7 +361,9 @@ function answeredProduct(said: Said): Product {
 export function planAnswers(translator: Translator, shop: QuestionShop, values: Partial<Values>) {
   const plan = new Plan(translator, shop, values);
   const unknown = openQuestions(shop).filter((question) => question.type === 'product');
-  const items = unknown.slice(0, MAX_SHOWN).map((question) => plan.askProduct(question));
+  const firstUnknown = unknown.slice(0, MAX_SHOWN);
+  const namedParts = partsNamedLike(shop, firstUnknown);
+  const items = firstUnknown.map((question, position) => plan.askProduct(question, namedParts[position]));
   const byProduct = Map.groupBy(plan.questions(), ({ product }) => product);
   const shown = [...byProduct].slice(0, MAX_SHOWN);
   const optionRows = new Map(
