@@ -22,6 +22,8 @@ export type Listing = Readonly<{
   currency: string | null;
   options: readonly Readonly<{ name: string; values: readonly string[] }>[];
   variants: readonly ListingVariant[];
+  /** The address of its first picture, if its key is only its title. The address stays when the title changes. */
+  picture?: string | undefined;
   /** Where it starts in a file. */
   line?: number;
 }>;

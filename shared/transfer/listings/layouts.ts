@@ -10,7 +10,7 @@ import type { TableLayout } from '../sheets/sheet.ts';
 export const OPTION_NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10] as const;
 
 type TextField =
-  'ref' | 'heading' | 'code' | 'state' | 'types' | 'parent' | 'giftCard' | 'ships' | 'currency';
+  'ref' | 'heading' | 'code' | 'state' | 'types' | 'parent' | 'giftCard' | 'ships' | 'currency' | 'picture';
 
 export type ListingRow = Readonly<
   Partial<Record<TextField | `${'name' | 'value' | 'type'}${number}`, string> & { price: number }>
@@ -72,6 +72,7 @@ export const LISTING_LAYOUTS: Readonly<Record<OrderPreset, TableLayout>> = {
       code: ['SKU', 'BESTANDSEINHEIT'],
       price: ['PRICE', 'PREIS'],
       currency: ['CURRENCY_CODE', 'WÄHRUNGSCODE'],
+      picture: ['IMAGE1', 'BILD1'],
     },
     (n) => ({
       [`type${n}`]: [`VARIATION ${n} TYPE`, `VARIATIONSTYP ${n}`],

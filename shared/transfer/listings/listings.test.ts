@@ -226,6 +226,35 @@ describe('importing again', () => {
     ]);
   });
 
+  describe("a listing of Etsy's without a SKU", () => {
+    const csvOf = (...rows: string[]) =>
+      ['TITLE,IMAGE1,PRICE,CURRENCY_CODE,QUANTITY', ...rows.map((row) => `${row},4,EUR,9`)].join('\n');
+
+    it('is known by its first picture once its title has changed, and orders go by either title', () => {
+      const shop = shopWith('mug');
+      confirm(shop, csvOf('Mug,1.jpg'), 'etsy');
+      confirm(shop, csvOf('Mug for tea,1.jpg'), 'etsy');
+      confirm(shop, csvOf('Mug for tea,2.jpg'), 'etsy');
+      importFile(shop, csvOf('Large teacup,2.jpg'));
+      expect(shop.products.size).toBe(1);
+      expect(['Mug', 'Large teacup'].map((title) => sell(shop, title))).toEqual([
+        '400 1 mug #000000',
+        '400 1 mug #000000',
+      ]);
+    });
+
+    it.each([
+      ['is still on sale', ['Mug,1.jpg'], ['Mug,2.jpg', 'Cup,1.jpg']],
+      ['has been copied twice', ['Mug,1.jpg'], ['Bowl,1.jpg', 'Cup,1.jpg']],
+      ['has shared it with another', ['Mug,1.jpg', 'Bowl,1.jpg'], ['Cup,1.jpg']],
+    ])('is new if the listing that had its picture %s', (_, before, after) => {
+      const shop = shopWith('mug', 'cup', 'bowl');
+      confirm(shop, csvOf(...before), 'etsy');
+      confirm(shop, csvOf(...after), 'etsy');
+      expect(sell(shop, 'Cup')).toBe('400 1 cup #000000');
+    });
+  });
+
   it("says when a listing has taken another product's SKU, whose orders would print that one", () => {
     const shop = shopWith('mug', 'cup');
     confirm(shop, `${HEADER}m,Mug,,,,,A,4,\nc,Cup,,,,,B,3,\n`);

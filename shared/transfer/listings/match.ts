@@ -15,7 +15,7 @@ import type { Id } from '../../domain/text.ts';
 import { distinct, distinctBy } from '../../lib/arrays.ts';
 import { type ListedOption, mayChooseParts, meaningsOf, parameterFor } from './options.ts';
 import { type NamedParts, partFinder, saysPersonalised } from './part-names.ts';
-import { optionMark, seenBy, skuMark, valueMark } from './seen.ts';
+import { optionMark, pictureMark, seenBy, skuMark, valueMark } from './seen.ts';
 
 export type ListingShop = Pick<Shop, 'parts' | 'files' | 'products' | 'filaments' | 'settings'>;
 
@@ -131,7 +131,25 @@ function newSizes(product: Product, sizes: readonly Size[]): Size[] {
 
 const storeOf = ({ key }: Pick<Listing, 'key'>) => key.split(':', 1)[0];
 
-/** Returns a function that finds a listing's product: by an earlier import, else by a SKU, else by its name. */
+/**
+ * The products of the listings without a SKU whose title has changed, found by their first picture. A copy of a listing
+ * may show the same picture, so only one listing and one product may have it, and the old title must be gone.
+ */
+function retitledProducts(products: readonly Product[], listings: readonly Listing[]): Map<Listing, Product> {
+  const keys = new Set(listings.map(({ key }) => key));
+  const marked = products.flatMap((product) => Array.from(seenBy(product), (mark) => ({ mark, product })));
+  const byMark = Map.groupBy(marked, ({ mark }) => mark);
+  const found = new Map<Listing, Product>();
+  for (const [picture, [listing, copy]] of Map.groupBy(listings, ({ picture }) => picture)) {
+    if (!picture || !listing || copy || !lacksSku(listing)) continue;
+    const [owner, rival] = byMark.get(pictureMark(picture)) ?? [];
+    if (owner && !rival && !owner.product.listings.some(({ key }) => keys.has(key)))
+      found.set(listing, owner.product);
+  }
+  return found;
+}
+
+/** Returns a function that finds a listing's product: by an earlier import, else by a SKU, its picture or its name. */
 function productFinder({ products }: ListingShop, listings: readonly Listing[]) {
   const all = [...products.values()].sort((a, b) => Number(b.retired) - Number(a.retired));
   const live = all.filter(({ retired }) => !retired);
@@ -139,12 +157,13 @@ function productFinder({ products }: ListingShop, listings: readonly Listing[]) 
   const owners = new Map(live.flatMap((product) => skusOf(product).map((sku) => [bySku(sku), product])));
   const byName = Map.groupBy(live, ({ name }) => valueKey(name));
   const titles = Map.groupBy(listings, ({ title }) => valueKey(titleOf(title)));
+  const retitled = retitledProducts(all, listings);
   const find = (listing: Listing): Product | undefined => {
     const name = valueKey(titleOf(listing.title));
     const [namesake, rival] = titles.get(name)?.length === 1 ? (byName.get(name) ?? []) : [];
     const isFree = !rival && !namesake?.listings.some((other) => storeOf(other) === storeOf(listing));
     const [owner] = listedSkus(listing).flatMap((sku) => owners.get(bySku(sku)) ?? []);
-    return byKey.get(listing.key) ?? owner ?? (isFree ? namesake : undefined);
+    return byKey.get(listing.key) ?? owner ?? retitled.get(listing) ?? (isFree ? namesake : undefined);
   };
   return { find, owners };
 }

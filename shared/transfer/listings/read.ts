@@ -116,6 +116,7 @@ function fromEtsy(rows: readonly Row[]): Listing[] {
         line: row.line,
         skus: row.code?.split(',') ?? [],
         priceCents: row.price ?? null,
+        picture: row.picture,
         currency: row.currency?.toUpperCase() ?? null,
         options: optionCells(row).map(({ option, value }) => ({
           name: decodeEntities(option),
