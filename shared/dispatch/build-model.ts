@@ -171,6 +171,7 @@ const copyRecords = (shop: Records): Records => ({
   settings: new Map(shop.settings),
   printers: new Map(shop.printers),
   jobs: new Map(shop.jobs),
+  orders: new Map(shop.orders),
   prints: new Map(shop.prints),
   spools: new Map(shop.spools),
   filaments: new Map(shop.filaments),

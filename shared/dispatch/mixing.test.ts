@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { OFFLINE_REPORT } from '../contract/printer-status.ts';
+import type { CommandInput } from '../domain/commands.ts';
 import { tasksOf } from '../domain/slicing/tasks.ts';
 import { drain } from '../domain/steps.ts';
 import { clearPlate, connect, reportsOf } from '../domain/testing/connected.ts';
-import { LID } from '../domain/testing/orders.ts';
+import { LID, order, product } from '../domain/testing/orders.ts';
 import { mixedFile, MixedShop } from '../domain/testing/mixed.ts';
 import { ofTask } from '../domain/testing/slicing.ts';
 import { HOUR_MS, MINUTE_MS } from '../lib/time.ts';
@@ -77,6 +78,22 @@ it('prints one if the plate takes over two minutes, or no slicer can be reached'
   const startsAfter = (ms: number) => roundOf(shop.advance(ms).do(clearPlate(shop, 'P1'))).starts;
   expect(startsAfter(MINUTE_MS)).toHaveLength(0);
   expect(startsAfter(MINUTE_MS)).toHaveLength(1);
+});
+
+it.each<[string, CommandInput]>([
+  ['its order is cancelled', { type: 'order.cancel', id: 'tag' }],
+  ['its line is removed', { type: 'order.edit', id: 'tag', lines: [{ sku: 'OTHER', quantity: 1 }] }],
+])('waits for a tag that is still being made, until %s', (_, command) => {
+  const shop = newShop().do(
+    { type: 'part.addTemplate', id: 'T', name: 'Tag', source: 'name = "Alex";' },
+    product({
+      parts: [{ part: 'T', quantity: 1 }],
+      options: [{ name: 'Name', kind: 'text', parameter: 'name' }],
+    }),
+    order('tag', [{ sku: 'LID', quantity: 1, values: [{ option: 'Name', value: 'Emma' }] }]),
+  );
+  expect(roundOf(shop)).toMatchObject({ starts: [], mixes: [] });
+  expect(roundOf(shop.do(command)).mixes).toMatchObject([{ members: { length: 4 } }]);
 });
 
 it('finishes a plate by closing time, and leaves the rest for the night', () => {

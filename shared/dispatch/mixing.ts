@@ -1,6 +1,7 @@
 /** Chooses the other jobs whose parts share a print's plate, whether that plate is sliced already or not. */
 import { entryOf, findPart } from '../domain/parts/plates.ts';
 import { canSharePlate } from '../domain/jobs/mixing.ts';
+import { partsToSlice } from '../domain/orders/schema.ts';
 import { awaitsFile, type Part } from '../domain/parts/schema.ts';
 import { bedOf, fillPlate, type Limits, type Mixable, mixableOf } from '../domain/slicing/mixing.ts';
 import { hasFailed } from '../domain/slicing/schema.ts';
@@ -53,8 +54,8 @@ const requestsIn = weakMemo((shop: Records) => {
   );
 });
 
-/** The creation time of the newest part whose model is still being rendered, or sliced for the first time. */
-const latestArrival = weakMemo(({ parts, slicings }: Records) => {
+/** The creation time of the newest part that an order waits for, and whose model is still being rendered or sliced. */
+const latestArrival = weakMemo(({ orders, parts, slicings }: Records) => {
   function isBeingPrepared(part: Part): boolean {
     const attempts = slicings.get(part.id)?.attempts ?? [];
     const isGenerated = awaitsFile(part)
@@ -64,8 +65,9 @@ const latestArrival = weakMemo(({ parts, slicings }: Records) => {
       part.plates.length === 0 && !attempts.some(hasFailed) && (Boolean(isGenerated) || attempts.length > 0)
     );
   }
-  return parts
-    .values()
+  return [...orders.values()]
+    .flatMap((order) => order.items.filter((item) => partsToSlice(order, item) > 0))
+    .flatMap((item) => parts.get(item.part) ?? [])
     .reduce((at, part) => (isBeingPrepared(part) ? Math.max(at, part.createdAt) : at), -Infinity);
 });
 

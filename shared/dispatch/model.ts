@@ -17,6 +17,7 @@ export type { LiveStatus };
 export const PLANNED_TABLES = [
   'settings',
   'printers',
+  'orders',
   'jobs',
   'prints',
   'spools',
