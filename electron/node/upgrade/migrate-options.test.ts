@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { configure, optionContext } from '#shared/domain/catalogue/configure.ts';
-import { skusOf } from '#shared/domain/catalogue/schema.ts';
+import { type Product, skusOf } from '#shared/domain/catalogue/schema.ts';
+import { minimumParts } from '#shared/domain/catalogue/stocked.ts';
+import { termsOf } from '#shared/domain/catalogue/variants.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { parseOptions } from '#shared/domain/stores/values.ts';
 import { load, migrate, oldRecord, snapshotRecords } from './testing/snapshot-records.ts';
@@ -107,4 +109,18 @@ it('gives waiting lines their values, and the shop what its stores left out', as
       { sku: 'VASE (Size:Small)', values: [] },
     ]);
   expect(settingsOf(shop).ignoredSkus).toEqual(['GIFT']);
+});
+
+it("keeps a size at its own price and out of the product's minimum", async () => {
+  const mug = { ...oldProduct('MUG', 'small', []), priceCents: 800, minimumStock: 3 };
+  const large = { ...oldProduct('MUG-L', 'large', ['MUG (Size:Large)']), priceCents: 1_500 };
+  const { shop } = await load(await migrate(snapshotRecords({ products: [mug, large] })));
+  const migrated = shop.products.get('MUG') as Product;
+  const { choices } = configure(optionContext(shop), migrated, {
+    sku: 'MUG',
+    values: parseOptions('Size:Large'),
+  });
+  expect(termsOf(migrated, choices).priceCents).toBe(1_500);
+  expect(minimumParts(shop, migrated)).toMatchObject([{ part: 'small', quantity: 3 }]);
+  expect(skusOf(shop.products.get('MUG-L') as Product)).toContain('MUG (Size:Large)');
 });

@@ -6,6 +6,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { fileId, model } from '#shared/domain/testing/files.ts';
 import { isPosix } from '#shared/testing/platform.ts';
+import { canMount, mount } from '../support/disks.ts';
 import { createTempDir } from '../support/fixtures.ts';
 import { jobViews } from '#shared/domain/testing/records.ts';
 import { until } from '../support/until.ts';
@@ -181,6 +182,23 @@ describe.skipIf(!isPosix)('the slicing service', () => {
     const skipping = setInterval(() => (shop.skippedMs += 5_000), 50);
     expect((await settled().finally(() => clearInterval(skipping))).plates).toHaveLength(1);
   });
+
+  it.runIf(canMount)(
+    'leaves a model to another workstation if its disk fills up while it slices',
+    async () => {
+      // The slicer fills the disk with its output, and ends as if it had succeeded.
+      const { shop, directory, state, settled } = await sliceWith(
+        'head -c 100000000 /dev/zero > plate.gcode 2>&1; exit 0',
+      );
+      mount(dirname(directory), 'size=80m');
+      await expect.poll(state, { timeout: 20_000 }).toMatchObject({ problem: { code: 'unavailable' } });
+      const { library } = await shop.startSlicer('node-2', await slicerThat(SUCCEED));
+      library.writeGeometry = writeGeometry;
+      await until('it has found its slicer', () => shop.slicers.has('node-2'));
+      const skipping = setInterval(() => (shop.skippedMs += 5_000), 50);
+      expect((await settled().finally(() => clearInterval(skipping))).plates).toHaveLength(1);
+    },
+  );
 
   it.each([
     ['the system ended the slicer', 'kill -TERM $$'],
