@@ -14,7 +14,7 @@ export const SHAPES = {
   ten: { printers: 200, spools: 1_500, products: 1_000, openOrders: 1_000, prints: 20_000, submitters: 0 },
   'few-products': { ...USUAL, products: 5, openOrders: 1_000 },
   'peak-season': {
-    printers: 36,
+    printers: 42,
     spools: 500,
     products: 350,
     openOrders: 1_500,
