@@ -98,15 +98,18 @@ function submissionOf(shop: Shop, { part, material, order }: Demand, quantity: n
 
 /** Returns an item for each part with a guessed quantity that matters: to an open order, a product or a job's choice of plates. */
 function quantityItems(shop: Shop): AttentionItem[] {
+  const hasGuess = (part?: Part) => part?.plates.some(({ quantityFrom }) => quantityFrom === 'guess');
   const ordered = [...shop.orders.values()].flatMap((order) =>
     order.state === 'open' ? order.items.filter((item) => neededParts(order, item) > 0) : [],
   );
   const sold = [...shop.products.values()].flatMap(({ retired, parts }) => (retired ? [] : parts));
   const hasChoice = ({ part }: Job) =>
     distinct(platesOf(shop, findPart(shop, part)).map(({ quantity }) => quantity)).length > 1;
-  const queued = [...shop.jobs.values()].filter((job) => isWaiting(job) && hasChoice(job));
+  const queued = [...shop.jobs.values()].filter(
+    (job) => hasGuess(findPart(shop, job.part)) && isWaiting(job) && hasChoice(job),
+  );
   const parts = distinct([...ordered, ...sold, ...queued].flatMap(({ part }) => findPart(shop, part) ?? []));
-  return parts.flatMap((part) => {
+  return parts.filter(hasGuess).flatMap((part) => {
     const guessed = platesOf(shop, part).find(({ quantityFrom }) => quantityFrom === 'guess');
     if (guessed === undefined) return [];
     const { file, plateIndex } = guessed;
