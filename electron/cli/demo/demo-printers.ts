@@ -55,7 +55,7 @@ export const MACHINES: readonly Machine[] = [
     ],
   },
   { id: 'X1C-2', kind: 'bambu', model: 'X1 Carbon' },
-  { id: 'XL-1', kind: 'prusalink', model: 'XL', outside: [{ file: 'shelf_hook.gcode', progress: 1 }] },
+  { id: 'XL-1', kind: 'prusalink', model: 'XL' },
   { id: 'Centauri-1', kind: 'elegoo-sdcp', model: 'Centauri Carbon', colour: '#3f5b7b' },
   { id: 'K1C-1', kind: 'creality', model: 'K1C', colour: '#fdfdfd' },
   { id: 'AD5M-1', kind: 'flashforge', model: 'Adventurer 5M Pro', colour: '#3f5b7b' },

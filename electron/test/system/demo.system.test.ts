@@ -123,12 +123,10 @@ it('finishes the print of a dropped file after its owner is killed', async () =>
       .sort();
   const OPENING_PRINTS = ['K1-Max', 'MK4S-1', 'MK4S-2', 'P1S-1'];
   await expect.poll(printing).toEqual(OPENING_PRINTS);
-  expect(await get('prints?hasJob=false&printer=XL-1')).toMatchObject({
-    items: [{ name: 'shelf_hook.gcode', outcome: 'done' }],
-  });
   expect(await get('prints?hasJob=false&outcome=cancelled')).toMatchObject({
     items: [{ name: 'fan_duct_v3.gcode' }],
   });
+  expect(await get('reports')).toMatchObject({ total: { unknownAmounts: 0 } });
   expect(await get('printers/K1-Max')).toMatchObject({ autoDispatch: true });
 
   expect(await fatalMessage(run('--printer', 'X1C-1', 'runout'))).toMatch(/^X1C-1 is not a simulated /);
