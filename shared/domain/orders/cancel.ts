@@ -38,15 +38,16 @@ export const cancelOrder = command(
   {
     permission: 'jobs.submit',
     summary:
-      'Cancel what is still due of an order. The parts set aside for it go to stock. A submitter can cancel their own until it is printed.',
+      'Cancel the unshipped rest of an order. The parts set aside for it go to stock. A submitter can cancel their own order until it is printed.',
     sets: ['orders.state'],
   },
   ById.extend({
-    stopPrints: z
-      .boolean()
-      .default(false)
-      .meta({ description: 'Otherwise, running prints finish. One that another order needs always does.' }),
-    declineReason: Note.optional().meta({ description: "Declines a submitter's order. It may be empty." }),
+    stopPrints: z.boolean().default(false).meta({
+      description: 'Also stops running prints, except those that another order needs. Otherwise they finish.',
+    }),
+    declineReason: Note.optional().meta({
+      description: "Declines a submitter's order with this reason, which may be empty.",
+    }),
   }),
   (draft, { id, stopPrints, declineReason = null }, meta) => {
     const order = draft.get('orders', id);

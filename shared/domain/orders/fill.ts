@@ -28,7 +28,9 @@ const Fill = ById.extend({
     description: 'A sliced file or a model. Null to start again, so that a template is used once more.',
   }),
   plateIndex: PlateIndex.nullish().meta({ description: 'Counted from 1. Needed if the file has several.' }),
-  material: MaterialName.nullish().meta({ description: 'If neither the line nor the file states it.' }),
+  material: MaterialName.nullish().meta({
+    description: 'Needed if neither the line nor the file states the material.',
+  }),
   weightMg: PositiveMg.nullish().meta({ description: 'For one print, if the file does not state it.' }),
 });
 type Fill = z.output<typeof Fill>;
@@ -157,7 +159,7 @@ export const fillOrder = command(
   {
     permission: 'jobs.submit',
     summary:
-      'Give a personalised line, or one whose SKU is unknown, its own file. That replaces an earlier one, and leaves the library.',
+      'Give a personalised line, or one whose SKU is unknown, its own file. The file replaces any earlier one, and is no longer listed in the library unless other work uses it.',
   },
   Fill,
   (draft, body, meta) => fillLine(draft, body, meta),

@@ -90,7 +90,7 @@ export function* supplyOrder(
 }
 
 const RefundedCents = Price.optional().meta({
-  description: 'All that was paid back so far. The difference is recorded as a refund today.',
+  description: 'The total refunded so far. Any change is recorded as a refund today.',
 });
 
 /** After an accepted command, makes the order's refunds add up to `cents`, if that is given. */
@@ -103,17 +103,17 @@ export const createOrder = steppedCommand(
   {
     permission: 'jobs.submit',
     summary:
-      'Add an order, take its parts from stock and queue jobs for the rest. If an order has its `externalId`, answer with that one and change nothing.',
+      'Add an order, take its parts from stock and queue jobs for the rest. If an order with the same `externalId` exists, return that order and change nothing.',
   },
   createSchema(orderFields).extend({
     lines: NewLines,
     work: WorkLines.optional(),
     attachments: Attachments.optional(),
     refundedCents: RefundedCents,
-    quote: z
-      .boolean()
-      .optional()
-      .meta({ description: 'Saves it as a quote, which takes and queues nothing until it is accepted.' }),
+    quote: z.boolean().optional().meta({
+      description:
+        'Saves the order as a quote, which takes no stock and queues nothing until it is accepted.',
+    }),
   }),
   function* (draft, { id: requestedId, lines, quote, refundedCents, ...fields }, meta) {
     const { externalId, currency, setupCents, shippingCents, discountCents, feeCents, taxPercent } = fields;
@@ -165,7 +165,7 @@ export const createOrder = steppedCommand(
 export const editOrder = steppedCommand(
   {
     permission: 'jobs.manage',
-    summary: 'Update an order. Its jobs follow, and running prints finish.',
+    summary: 'Update an order. Its jobs are adjusted to match, and running prints finish.',
   },
   editSchema(orderFields).extend({
     lines: EditedLines.optional(),

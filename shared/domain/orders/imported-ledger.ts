@@ -54,7 +54,10 @@ export const ImportedLots = z
     'cost too much',
   )
   .default([])
-  .meta({ description: 'What the parts have cost, in thousandths of a cent. Any others cost nothing.' });
+  .meta({
+    description:
+      'What the parts have cost, in thousandths of a cent. Parts that are not listed cost nothing.',
+  });
 
 const withoutPrints = (lots: z.output<typeof ImportedLots>) => lots.map((lot) => ({ ...lot, print: null }));
 
@@ -76,7 +79,7 @@ const ItemParts = z.object({
 });
 
 export const ImportedLedger = z.object({
-  allocated: listOf(ItemParts).meta({ description: 'The parts that are set aside for it.' }),
+  allocated: listOf(ItemParts).meta({ description: 'The parts that are set aside for the order.' }),
   shipments: listOf(
     z.object({
       number,

@@ -268,7 +268,7 @@ export const importOrder = command(
     items: z.array(Item).max(MAX_ITEMS),
     work: WorkLines.default([]),
     attachments: Attachments.default([]).meta({
-      description: 'Only their names, until they are uploaded again.',
+      description: "Only the attachments' names, until the files are uploaded again.",
     }),
     acceptedQuote: AcceptedQuote.extend({ lines: z.array(Line).max(MAX_ORDER_LINES) })
       .nullable()

@@ -44,11 +44,13 @@ import { Sku } from '../catalogue/schema.ts';
 
 const Line = ChoiceInput.extend({
   sku: Sku.nullish().meta({ description: 'Instead of `part`. An unknown SKU waits for its product.' }),
-  quantity: Parts.meta({ description: 'Products or parts. Not plates.' }),
+  quantity: Parts.meta({ description: 'The number of products or parts, not of plates.' }),
   priceCents: Price.nullish().meta({
     description: 'For one unit. By default, the price of its variant or product.',
   }),
-  discountCents: Discount.optional().meta({ description: 'Off all its units together.' }),
+  discountCents: Discount.optional().meta({
+    description: 'The discount on the whole line, not on each unit.',
+  }),
   name: Name.optional(),
   values: ValuesInput.optional(),
 });
@@ -56,7 +58,7 @@ const EditedLine = Line.extend({
   id: Count.optional().meta({ description: 'The line to change. Its omitted fields keep their value.' }),
   texts: z.enum(TEXT_SHARES).optional().meta({
     description:
-      'For a line that waits because its text may be a list. `oneEach` makes a line for each unit, and needs as many entries.',
+      'For a line that waits because its text may be a list. `oneEach` makes a line for each unit, and needs one entry for each.',
   }),
 });
 export type LineInput = z.output<typeof EditedLine> & Pick<OrderLine, 'storeKey' | 'contains'>;
@@ -77,7 +79,7 @@ const listOf = <S extends z.ZodType>(line: S) =>
 
 export const NewLines = listOf(Line.superRefine(checkLine));
 export const EditedLines = listOf(EditedLine.superRefine(checkLine)).meta({
-  description: 'All its lines. One that is left out is removed, and one without `id` is added.',
+  description: "All of the order's lines. A line that is left out is removed, and one without `id` is added.",
 });
 
 type Contents = Pick<Order, 'lines' | 'items'>;

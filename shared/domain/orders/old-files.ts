@@ -113,7 +113,9 @@ export const deleteOrderFiles = command(
     summary: `Permanently delete the files of up to ${MAX_CLEARED_PARTS} personalised parts of closed orders, oldest first, and the attachments of as many orders. A replacement then waits for a new file.`,
     batchable: false,
   },
-  z.object({ before: Count.meta({ description: 'Only those ordered before this time, in epoch ms.' }) }),
+  z.object({
+    before: Count.meta({ description: 'Only for orders placed before this time, in epoch milliseconds.' }),
+  }),
   (draft, { before }) => {
     const parts = oldParts(draft, before).take(MAX_CLEARED_PARTS).toArray();
     for (const file of [...filesOnlyOf(draft, parts)]) if (file) draft.remove('files', file.id);

@@ -35,8 +35,8 @@ function inReadingOrder(objects: readonly PlateObject[]): PlateObject[] {
 }
 
 /**
- * Every object of a mixed print that has yet to be cleared, including strays. Empty if the print is not
- * mixed.
+ * Lists every object on a mixed plate, including strays, for a print whose plate is not cleared yet. Empty if
+ * the plate is not mixed.
  */
 export function objectsOf(shop: Records, print: Print): PlateObject[] {
   if (print.members.length === 0) return [];

@@ -125,7 +125,7 @@ export const refundOrder = command(
   ById.extend({
     line: Count.optional().meta({ description: "The line's `id`. Without it, all lines share the refund." }),
     units: Parts.optional().meta({
-      description: 'Unshipped units of the line. Their price leaves the order.',
+      description: 'How many unshipped units of the line to cancel. Their price is taken off the order.',
     }),
     cents: Price.default(0).meta({ description: 'Paid back beyond the price of `units`, without tax.' }),
   }),

@@ -171,9 +171,17 @@ export const returnOrderParts = command(
   },
   ById.extend({
     items: ItemQuantities.refine((rows) => rows.length > 0, 'must not be empty'),
-    restock: z.boolean().default(false).meta({ description: 'Otherwise the parts are scrapped.' }),
-    replace: z.boolean().default(false).meta({ description: 'Reopens the order for as many parts.' }),
-    refundCents: Price.default(0).meta({ description: "Paid back on the parts' lines, without tax." }),
+    restock: z
+      .boolean()
+      .default(false)
+      .meta({ description: 'Puts the parts back in stock. Otherwise they are scrapped.' }),
+    replace: z
+      .boolean()
+      .default(false)
+      .meta({ description: 'Reopens the order to replace the returned parts.' }),
+    refundCents: Price.default(0).meta({
+      description: "The refund, without tax. It is booked on the returned parts' lines.",
+    }),
     reason: RejectReason.optional(),
   }),
   (draft, { id, items, refundCents, restock, replace, reason = '' }) => {

@@ -21,16 +21,18 @@ export const QUOTE_DAYS = 30;
 export const OrderLine = PartChoice.extend({
   id: Count.meta({ description: 'Unique within the order.' }),
   name: z.string().meta({ description: "By default, the product's or the part's name, or the unknown SKU." }),
-  quantity: Count.meta({ description: 'Products or parts. Not plates.' }),
+  quantity: Count.meta({ description: 'The number of products or parts, not of plates.' }),
   priceCents: Count.nullable().meta({ description: 'For one unit. Null if it is not known.' }),
-  discountCents: z.int().meta({ description: 'Off all its units together. Negative if more was paid.' }),
+  discountCents: z
+    .int()
+    .meta({ description: 'The discount on the whole line, not on each unit. Negative if more was paid.' }),
   cancelled: Count.meta({ description: 'Units of `quantity` that were refunded before they were shipped.' }),
-  sku: z.string().nullable().meta({ description: 'As it was ordered. Null for a part.' }),
+  sku: z.string().nullable().meta({ description: 'The SKU as it was ordered. Null if a part was ordered.' }),
   product: z
     .string()
     .nullable()
     .meta({ description: 'Null for a part, and while the line waits for an answer.' }),
-  part: z.string().nullable().meta({ description: 'Null for a SKU.' }),
+  part: z.string().nullable().meta({ description: 'Null if a SKU was ordered.' }),
   boughtParts: z
     .array(BoughtQuantity)
     .readonly()
@@ -41,48 +43,52 @@ export const OrderLine = PartChoice.extend({
     .readonly()
     .meta({ description: 'What the buyer chose or typed, as it was ordered.' }),
   contains: z.array(z.string()).readonly().optional().meta({
-    description: 'For a bundle: the SKUs that the order also lists as lines. Their parts are made for those.',
+    description:
+      'For a bundle: the SKUs in it that the order also lists as separate lines. Those lines make the parts.',
   }),
   byHand: z
     .literal(true)
     .optional()
-    .meta({ description: 'Present if it has been given a file instead of a product.' }),
+    .meta({ description: 'Present if the line has been given a file instead of a product.' }),
   sameOnAll: z.literal(true).optional().meta({
-    description: 'Present if a person has said that every unit gets its texts just as they are.',
+    description: "Present if a person has said that every unit gets the line's texts unchanged.",
   }),
   storeKey: z
     .string()
     .optional()
-    .meta({ description: "The ID of the connected store's line that it follows." }),
+    .meta({ description: 'The ID of the matching line in the connected store.' }),
 });
 export type OrderLine = Readonly<z.output<typeof OrderLine>>;
 
 /** One kind of part of one line. */
 export const OrderItem = PartChoice.extend({
-  material: z.string().nullable().meta({ description: 'Null until its part has a plate that states one.' }),
+  material: z
+    .string()
+    .nullable()
+    .meta({ description: "Null until the item's part has a plate that states a material." }),
   colour: z.string().nullable().meta({ description: 'The first of `colours`.' }),
   colours: PartChoice.shape.colours.meta({
     description:
-      'One for each filament that shows, the main one first, as fixed when it was ordered. Null accepts any. Absent until its part has a plate.',
+      'One colour for each visible filament, the main one first, as fixed when the item was ordered. Null accepts any. Absent until the part has a plate.',
   }),
   line: Count,
   name: z.string(),
   perUnit: Count.meta({ description: "Parts for each unit of the line's quantity." }),
   wanted: Count.meta({
     description:
-      "For the line's units that are not cancelled. 0 if it has been removed or changed to other parts.",
+      "The parts needed for the line's uncancelled units. 0 if the line was removed or changed to other parts.",
   }),
   allocated: z
     .array(StockEntry)
     .readonly()
-    .meta({ description: 'Set aside for it, by material and colour.' }),
+    .meta({ description: 'The parts set aside for this item, by material and colour.' }),
   shipped: z
     .array(StockEntry)
     .readonly()
-    .meta({ description: 'In all shipments, including parts that came back.' }),
+    .meta({ description: 'The parts in all shipments, including those that came back.' }),
   replacements: Count.meta({ description: 'Parts that returns have added to `wanted`.' }),
   toSlice: Count.optional().meta({
-    description: 'Present while its part has a model but no plate: the parts that wait for one.',
+    description: 'How many parts wait for a plate. Present only while the part has a model but no plate.',
   }),
   place: z
     .strictObject({
@@ -93,7 +99,8 @@ export const OrderItem = PartChoice.extend({
     })
     .optional()
     .meta({
-      description: 'Of a job that was on hold or pinned when it lost its plate. The next job gets it.',
+      description:
+        "The queue position, hold and printer of a held or pinned job that lost its plate. The item's next job inherits them.",
     }),
   jobs: z.array(z.string()).readonly().meta({ description: 'Oldest first, including archived ones.' }),
 });
@@ -131,7 +138,7 @@ const OrderSource = z.object({
     .optional()
     .meta({
       description:
-        'Lines with a text for each unit, of which the store has refunded some. They wait until only `keptUnits` are not cancelled.',
+        'Lines with a different text on each unit, where the store has refunded some units. Each waits until all but `keptUnits` are cancelled.',
     }),
   readyWrittenBack: z
     .boolean()
@@ -182,7 +189,7 @@ export const orderFields = {
   priority: input(Priority.default(0), { csv: ['Priority'] }),
   note: input(Note.default(''), { csv: ['Note'] }),
   currency: input(Currency.nullable().default(null), {
-    description: "Of its prices and fees. Null for the shop's.",
+    description: "The currency of the order's prices and fees. Null means the shop's.",
   }),
   setupCents: input(Price.default(0), {
     unit: 'cents',
@@ -197,30 +204,32 @@ export const orderFields = {
   discountCents: input(Discount.default(0), {
     unit: 'cents',
     description:
-      'Off the whole order. It is negative if more was paid than the rounded unit prices add up to.',
+      'The discount on the whole order. Negative if more was paid than the rounded unit prices add up to.',
     csv: ['Discount'],
   }),
   feeCents: input(Price.nullable().default(null), {
     unit: 'cents',
-    description: 'What the store kept. If null, it follows the setting `storeFees`.',
+    description: "The store's fees. If null, they follow the setting `storeFees`.",
     csv: ['Store fees'],
   }),
   taxPercent: input(Percent.nullable().default(null), {
-    description: "Added on a printed quote, and no part of the price. A quote starts with the shop's.",
+    description:
+      "The tax rate on a printed quote. It is not included in the price. A new quote gets the shop's rate.",
   }),
   leadDays: input(Count.max(365, 'must be at most 365').nullable().default(null), {
-    description: 'Of a quote: without `dueAt`, it is due this many days after it is accepted.',
+    description: 'For a quote without `dueAt`: the order is due this many days after the quote is accepted.',
   }),
   expiresAt: input(Timestamp.nullable().default(null), {
     unit: 'epochMs',
     deadline: true,
-    description: 'Of a quote, in epoch milliseconds. By default, 30 days after it is made.',
+    description: 'When a quote expires, in epoch milliseconds. By default, 30 days after it is made.',
   }),
   terms: input(QuoteTerms.nullable().default(null), {
-    description: 'Printed below a quote. It starts with the setting `quoteTerms`.',
+    description: 'Printed below a quote. A new quote gets the setting `quoteTerms`.',
   }),
   needsCheck: input(z.boolean().default(false), {
-    description: 'An update had to assume what its customer has, so Today asks a person to check it.',
+    description:
+      'An update of PrintRaft had to guess which parts the customer has, so Today asks a person to check the order.',
   }),
   /** Commands set this through `resolveLines`. */
   lines: managed(z.array(OrderLine)),
@@ -229,7 +238,7 @@ export const orderFields = {
     description: "The customer's drawings and notes.",
   }),
   acceptedQuote: managed(AcceptedQuote.nullable().default(null), {
-    description: 'Its quote as it was accepted, which later edits leave as it is.',
+    description: 'The quote as it was accepted. Later edits do not change it.',
   }),
   items: managed(z.array(OrderItem).default([]), {
     description: 'The parts that the lines need, with their progress.',
@@ -248,7 +257,7 @@ export const orderFields = {
   returns: managed(z.array(Return).default([]), { description: 'Oldest first.' }),
   refunds: managed(z.array(Refund).default([]), { description: 'Oldest first.' }),
   source: managed(OrderSource.nullable().default(null), {
-    description: 'What its connected store last said about it.',
+    description: 'What the connected store last reported about the order.',
     derived: true,
   }),
   state: managed(z.enum(ORDER_STATES).default('open'), { csv: ['Status'], exportOnly: true }),
@@ -256,7 +265,8 @@ export const orderFields = {
     description: 'The ID of the person or API token that created the order, if any.',
   }),
   needsApproval: managed(z.boolean().default(false), {
-    description: "Its sender's jobs wait for approval, even if their SKU becomes known later.",
+    description:
+      "The order's jobs need approval because of who sent it, even if their SKU becomes known only later.",
   }),
   createdAt: managed(z.number(), { unit: 'epochMs', csv: ['Created (UTC)'], exportOnly: true }),
   readyAt: managed(Moment, {
@@ -267,14 +277,14 @@ export const orderFields = {
   deliveredAt: managed(Moment, {
     unit: 'epochMs',
     description:
-      'Of the shipment that completed it, in epoch milliseconds. It is kept if a return reopens the order.',
+      'The time of the shipment that completed the order, in epoch milliseconds. Kept if a return reopens the order.',
     derived: true,
     csv: ['Delivered (UTC)'],
     exportOnly: true,
   }),
   cancelledAt: managed(Moment, { unit: 'epochMs', description: 'In epoch milliseconds.' }),
   declineReason: managed(z.string().nullable().default(null), {
-    description: 'Null unless it was cancelled by declining it. Its submitter can see it.',
+    description: 'Null unless the order was declined. The submitter can see the reason.',
   }),
 };
 

@@ -9,7 +9,9 @@ const number = Count.meta({ description: "Counts the order's shipments and retur
 
 export const ShippedParts = z.strictObject({
   item: Count.meta({ description: "A position in the order's `items`." }),
-  part: z.string().meta({ description: 'As it was then. The item may have moved to a new version since.' }),
+  part: z
+    .string()
+    .meta({ description: 'The part that was shipped. The item may have moved to a new version since.' }),
   parts: z.array(StockEntry).readonly(),
   lots: Lots,
 });
@@ -25,7 +27,10 @@ export type UsedBoughtPart = Readonly<z.output<typeof UsedBoughtPart>>;
 export const ShippedLine = z.strictObject({
   line: Count.meta({ description: "The line's `id`." }),
   units: Count,
-  boughtParts: z.array(UsedBoughtPart).readonly().meta({ description: 'For all its units.' }),
+  boughtParts: z
+    .array(UsedBoughtPart)
+    .readonly()
+    .meta({ description: 'The bought parts for all of `units` together.' }),
   labourMinutes: Count,
   labourCents: Count.nullable().meta({ description: 'Null if labour had no rate yet.' }),
 });
@@ -34,9 +39,12 @@ export type ShippedLine = Readonly<z.output<typeof ShippedLine>>;
 export const Shipment = z.strictObject({
   number,
   at,
-  lines: z.array(ShippedLine).readonly().meta({ description: 'The units sold. Replacements are not.' }),
-  items: z.array(ShippedParts).readonly().meta({ description: 'Its printed parts, with replacements.' }),
-  handedOver: z.boolean().meta({ description: 'The customer took it in person, so it had no postage.' }),
+  lines: z.array(ShippedLine).readonly().meta({ description: 'The units sold, without replacements.' }),
+  items: z
+    .array(ShippedParts)
+    .readonly()
+    .meta({ description: 'The printed parts in the shipment, including replacements.' }),
+  handedOver: z.boolean().meta({ description: 'The customer collected the shipment, so it had no postage.' }),
   packaging: z.array(UsedBoughtPart).readonly(),
   postageCents: Count.nullable().meta({ description: 'Null if it is not known yet.' }),
   trackingNumber: z.string(),
@@ -57,7 +65,7 @@ export const Return = z.strictObject({
   at,
   items: z.array(ShippedParts).readonly(),
   restock: z.boolean().meta({ description: 'The parts went back to stock. Otherwise they were scrapped.' }),
-  replace: z.boolean().meta({ description: 'The customer is owed as many again.' }),
+  replace: z.boolean().meta({ description: 'The customer is owed replacements for the returned parts.' }),
   reason: z.string(),
 });
 export type Return = Readonly<z.output<typeof Return>>;
@@ -65,7 +73,9 @@ export type Return = Readonly<z.output<typeof Return>>;
 export const Refund = z.strictObject({
   at,
   line: Count.nullable().meta({ description: "The line's `id`, or null for the whole order." }),
-  units: Count.meta({ description: 'Unshipped units that it cancelled. They never count as a sale.' }),
+  units: Count.meta({
+    description: 'The unshipped units that the refund cancelled. They never count as a sale.',
+  }),
   cents: z.int().meta({
     description: 'Paid back beyond the price of `units`. Negative if it corrects an earlier refund.',
   }),

@@ -36,7 +36,7 @@ const Postage = z.object({
 const ShippingDetails = Postage.extend({
   handedOver: z.boolean().optional().meta({
     description:
-      "The customer takes it in person, without packaging or postage. By default, a submitter's order is.",
+      "The customer collects the parts, so there is no packaging or postage. True by default for a submitter's order.",
   }),
   packaging: BoughtParts.optional().meta({ description: "By default, the shop's usual packaging." }),
 });

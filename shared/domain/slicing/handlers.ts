@@ -68,10 +68,10 @@ export const slicePart = command(
   ById.extend({
     settings: SliceSettings.partial().optional().meta({
       description:
-        'Needs an operator. Plates that were sliced with other settings are no longer printed. Another scale is another part, whose ID is the answer.',
+        'Needs an operator. Plates that were sliced with other settings are no longer printed. Another scale makes a separate part, whose ID is returned.',
     }),
     quantity: Parts.optional().meta({ description: 'Slices for this many, as for a quote.' }),
-    material: MaterialName.nullish().meta({ description: 'For `quantity`.' }),
+    material: MaterialName.nullish().meta({ description: 'The material to slice `quantity` in.' }),
   }),
   (draft, { id, settings: given = {}, quantity, material = null }, meta) => {
     const named = requireModel(draft, id);
@@ -131,11 +131,11 @@ export const approveSlice = command(
   {
     permission: 'jobs.approve',
     summary:
-      "Approve the first slice of a part's model. Later slices with the same settings need no approval, nor do the submitters' jobs that this one queues.",
+      "Approve the first slice of a part's model. Later slices with the same settings need no approval, nor do the submitters' jobs that this approval queues.",
   },
   ById.extend({
     settings: SliceSettings.optional().meta({
-      description: 'As the approver saw them. The approval is refused if they have changed.',
+      description: 'The settings as the approver saw them. The approval is refused if they have changed.',
     }),
     orders: z.array(Id).max(MAX_APPROVED_ORDERS).optional().meta({
       description: "The submitters' orders that the approver saw. By default, all that wait for the slice.",
@@ -191,7 +191,7 @@ function queueApproved(draft: Draft, order: Order, part: Id, meta: Meta): void {
 export const cancelSlicing = command(
   {
     permission: 'jobs.manage',
-    summary: "Stop slicing a part's model, until `slice` is sent or more of it are ordered.",
+    summary: "Stop slicing a part's model, until `slice` is sent or more of the part is ordered.",
     batchable: false,
   },
   ById,

@@ -89,7 +89,7 @@ export const mixFile = command(
   {
     permission: 'jobs.manage',
     summary:
-      "Say which models a sliced plate makes, if its objects have lost PrintRaft's names. Their orders then get jobs.",
+      "Say which models a sliced plate makes, if its objects have lost PrintRaft's names. Jobs are then queued for those models' orders.",
     batchable: false,
   },
   z.object({

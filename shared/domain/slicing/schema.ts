@@ -66,7 +66,7 @@ export const SliceProblem = z.strictObject({
   ]),
   detail: line(500),
   report: z.array(line(500)).max(MAX_REPORT_LINES).optional().meta({
-    description: "More of what went wrong, without anything of the model or a person's text.",
+    description: "Further error output, without any of the model's data or a person's text.",
   }),
 });
 export type SliceProblem = Readonly<z.output<typeof SliceProblem>>;
@@ -87,7 +87,7 @@ export const ProfileTest = z.strictObject({
 export const slicerFields = {
   id: managed(z.string(), { description: 'The ID of a workstation that has a slicer.' }),
   programs: managed(z.array(InstalledSlicer)),
-  tests: managed(z.array(ProfileTest), { description: 'The latest with each profile that needs one.' }),
+  tests: managed(z.array(ProfileTest), { description: 'The latest test of each profile that needs one.' }),
 };
 export type Slicers = RecordOf<typeof slicerFields>;
 
@@ -102,7 +102,10 @@ const Attempt = z.strictObject({
     .meta({ description: 'Null for the conversion of a STEP file, and for a template.' }),
   source: z.string(),
   holder: z.string(),
-  renewedAt: Count.meta({ description: 'A log index. A claim that is not renewed is taken over.' }),
+  renewedAt: Count.meta({
+    description:
+      'The log index at which the workstation last renewed its claim. A claim that is not renewed is taken over.',
+  }),
   percent: Count,
   problem: SliceProblem.nullable(),
 });
@@ -130,7 +133,9 @@ export const MixRequest = z.strictObject({
     .min(2)
     .max(MAX_MIXED_OBJECTS),
   at: z.number(),
-  hasFailed: z.boolean().meta({ description: 'Its members are printed alone.' }),
+  hasFailed: z
+    .boolean()
+    .meta({ description: 'The mixed plate could not be sliced, so its parts are printed separately.' }),
 });
 export type MixRequest = Readonly<z.output<typeof MixRequest>>;
 

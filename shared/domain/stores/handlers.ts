@@ -196,7 +196,7 @@ export const answerPaymentMethod = command(
       "Say whether the connected stores' orders with a payment method are printed before they are paid.",
   },
   z.object({
-    method: PaymentMethod.meta({ description: 'As the store names it.' }),
+    method: PaymentMethod.meta({ description: 'The payment method, as the store names it.' }),
     printUnpaid: z.boolean(),
   }),
   (draft, { method, printUnpaid }) => {

@@ -121,7 +121,7 @@ export const StoreSettings = z.object({
     description:
       "Adds a private note or a tag to the store's order once its parts are ready. Off by default.",
   }),
-  language: z.enum(['en', 'de']).meta({ description: 'Of that note or tag.' }),
+  language: z.enum(['en', 'de']).meta({ description: 'The language of the `writeBack` note or tag.' }),
 });
 
 export const DEFAULT_STORE_SETTINGS = StoreSettings.parse({
@@ -166,7 +166,7 @@ export const storeFields = {
   }),
   preexistingOrderRefs: managed(z.array(z.string()).nullable().default(null), {
     description:
-      'The orders that were paid before the store was connected, and that nobody has chosen to import. Null until it has answered.',
+      'The orders that were paid before the store was connected, and that nobody has chosen to import. Null until the store has answered.',
   }),
   orderRefsToImport: managed(z.array(z.string()).nullable().default(null), {
     description:
@@ -175,11 +175,11 @@ export const storeFields = {
   readAt: managed(z.number().nullable().default(null), {
     unit: 'epochMs',
     description:
-      'A time at which it was read, renewed once a day. Null until then, and if the store hides no old orders.',
+      'A recent time at which the store was read, updated once a day. Null before the first read, and if the store hides no old orders.',
   }),
   missed: managed(z.object({ from: z.number(), to: z.number() }).nullable().default(null), {
     description:
-      'The store had hidden the orders of this time before they could be read. Null once that is dismissed.',
+      'The period whose orders the store hid before PrintRaft could read them. Null once the notice is dismissed.',
   }),
   problem: managed(DeliveryProblem.extend({ since: z.number() }).nullable().default(null)),
   notices: managed(
