@@ -22,7 +22,8 @@ function skuOf(draft: Draft, { sku, listing, title, values }: StoreLine): string
   if (sku === null)
     return toSkuText(listing === null || hasProduct(draft, toSkuText(title)) ? title : listing);
   const own = toSkuText(sku);
-  const stem = hasProduct(draft, own) || isIgnoredSku(draft, own) ? undefined : skuWithoutColour(own, values);
+  const stem =
+    hasProduct(draft, own) || isIgnoredSku(draft, own) ? undefined : skuWithoutColour(own, title, values);
   const isListing = ({ name }: Product) => sameText(titleOf(name), titleOf(title));
   return stem !== undefined && draft.find('products', bySku(stem)).some(isListing) ? stem : own;
 }

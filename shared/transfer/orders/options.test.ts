@@ -31,6 +31,12 @@ it.each([
   ['LID-BLU', 'Jar', 'Color:Blue', null],
   ['LID-XL', 'Lid', 'Color:Blue', null],
   ['LID-LRG', 'Lid', 'Size:Large', null],
+  ['LID-RD', 'Lid - Red', 'Color:Red', 'PD'],
+  ['LID-RD', 'Lid - Round', 'Color:Red', null],
+  ['LID-LG', 'Lid, 20 cm', 'Color:Light Grey', null],
+  ['LID-GR', 'Lid | 20 cm', 'Farbe:Grün', null],
+  ['LID-GRN', 'Lid | 20 cm', 'Farbe:Grün', 'PD'],
+  ['LID-VT', 'Lid', 'Color:Black,Personalization:Violet', null],
 ])('takes the new SKU %s of a %s with %s for the product %s', (SKU, title, Variations, expected) => {
   const csv = etsyCsv({ SKU, 'Item Name': title, Variations });
   const shop = run(new OrderShop().do(product()), csv);

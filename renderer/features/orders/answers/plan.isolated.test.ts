@@ -104,6 +104,14 @@ it("makes one product of the SKUs of a listing's colours, from the part with its
   expect(printed(shop, 'A')).toEqual(['1 lid White', '1 lid Black', '1 box Red']);
 });
 
+it("keeps a SKU whole if its ending may stand for the title's word, as RD for Round", () => {
+  const shop = new OrderShop().do(order('A', [{ ...line('LID-RD', { Color: 'Red' }), name: 'Lid, round' }]));
+  const form = formFor(shop);
+  form.useAll();
+  form.save();
+  expect([...shop.products.values()]).toMatchObject([{ sku: 'LID-RD', aliases: [] }]);
+});
+
 it('suggests without choosing, and saves only what was answered', () => {
   const shop = new OrderShop().do(
     product(),

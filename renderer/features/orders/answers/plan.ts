@@ -162,7 +162,7 @@ class Plan {
     parts: Product['parts'],
   ): void {
     const name = titleOf(title);
-    const stem = skuWithoutColour(ordered, values) ?? ordered;
+    const stem = skuWithoutColour(ordered, title, values) ?? ordered;
     const other = this.#said.get(NEW + bySku(stem))?.product;
     const isStemFree = other ? other.name === name && isSameValue(other.parts, parts) : !this.#isUsed(stem);
     const sku = isStemFree ? stem : ordered;
