@@ -24,6 +24,8 @@ export type Listing = Readonly<{
   variants: readonly ListingVariant[];
   /** The address of its first picture, if its key is only its title. The address stays when the title changes. */
   picture?: string | undefined;
+  /** Whether another listing starts with the same picture, as a copy does. */
+  sharesPicture?: boolean;
   /** Where it starts in a file. */
   line?: number;
 }>;

@@ -26,7 +26,15 @@ import { distinct, distinctBy } from '../../lib/arrays.ts';
 import { type Contents, lacksSku, type ListingShop, listedSkus, type Match } from './match.ts';
 import { type ListedOption, textOptions } from './options.ts';
 import { saysPersonalised } from './part-names.ts';
-import { optionMark, pictureMark, seenBy, skuMark, valueMark, variantMark } from './seen.ts';
+import {
+  optionMark,
+  pictureMark,
+  seenBy,
+  sharedPictureMark,
+  skuMark,
+  valueMark,
+  variantMark,
+} from './seen.ts';
 
 type Chosen = Readonly<{ values: readonly OrderedValue[]; parts: readonly Id[] }>;
 
@@ -163,7 +171,8 @@ function withVariants(product: Product, match: Match, isTaken: (sku: string) => 
   const sharing = Map.groupBy(listing.variants, ({ sku }) => bySku(sku ?? ''));
   const variants = new Map(product.variants.map((variant) => [variantKey(variant.values), variant]));
   const marks = [...listedSkus(listing), ...match.skus].map(skuMark);
-  if (listing.picture && lacksSku(listing)) marks.push(pictureMark(listing.picture));
+  if (listing.picture && lacksSku(listing))
+    marks.push((listing.sharesPicture ? sharedPictureMark : pictureMark)(listing.picture));
   for (const given of listing.variants) {
     const values = given.values.map(spell);
     if (!values.every((value) => value !== undefined)) continue;

@@ -253,6 +253,20 @@ describe('importing again', () => {
       confirm(shop, csvOf(...after), 'etsy');
       expect(sell(shop, 'Cup')).toBe('400 1 cup #000000');
     });
+
+    it('is new if another part has its name, though the listing that it was copied from has sold out', () => {
+      const shop = shopWith('mug', 'mug XL');
+      confirm(shop, csvOf('Mug,1.jpg'), 'etsy');
+      importFile(shop, csvOf('Mug XL,1.jpg'));
+      expect(sell(shop, 'Mug XL')).toBe('400 1 mug XL #000000');
+    });
+
+    it('is not known by a picture that two listings have shown, even if one of them had no part', () => {
+      const shop = shopWith('mug');
+      confirm(shop, csvOf('Mug,1.jpg'), 'etsy');
+      confirm(shop, csvOf('Mug,1.jpg', 'Bowl,1.jpg'), 'etsy');
+      expect(matchesOf(shop, csvOf('Bowl,1.jpg'), 'etsy')).toMatchObject([{ product: undefined }]);
+    });
   });
 
   it("says when a listing has taken another product's SKU, whose orders would print that one", () => {

@@ -15,7 +15,7 @@ import type { Id } from '../../domain/text.ts';
 import { distinct, distinctBy } from '../../lib/arrays.ts';
 import { type ListedOption, mayChooseParts, meaningsOf, parameterFor } from './options.ts';
 import { type NamedParts, partFinder, saysPersonalised } from './part-names.ts';
-import { optionMark, pictureMark, seenBy, skuMark, valueMark } from './seen.ts';
+import { optionMark, pictureMark, seenBy, sharedPictureMark, skuMark, valueMark } from './seen.ts';
 
 export type ListingShop = Pick<Shop, 'parts' | 'files' | 'products' | 'filaments' | 'settings'>;
 
@@ -76,6 +76,7 @@ const combinationsOf = (options: readonly ListedOption[]) =>
   );
 
 type Find = (values: readonly string[]) => NamedParts;
+type FinderFor = (listing: Listing) => Find;
 
 /** The options that choose between parts, each combination of their values, and the options that remain understood. */
 function sizesOf(context: OptionContext, listing: Listing, find: Find, isExact: boolean) {
@@ -133,31 +134,39 @@ const storeOf = ({ key }: Pick<Listing, 'key'>) => key.split(':', 1)[0];
 
 /**
  * The products of the listings without a SKU whose title has changed, found by their first picture. A copy of a listing
- * may show the same picture, so only one listing and one product may have it, and the old title must be gone.
+ * may show the same picture, and an export leaves out what has sold out. So the picture must never have been shared, the
+ * old title must be gone, and the new one must not name another part, as Mug XL does after Mug.
  */
-function retitledProducts(products: readonly Product[], listings: readonly Listing[]): Map<Listing, Product> {
+function retitledProducts(
+  products: readonly Product[],
+  listings: readonly Listing[],
+  finderFor: FinderFor,
+): Map<Listing, Product> {
   const keys = new Set(listings.map(({ key }) => key));
   const marked = products.flatMap((product) => Array.from(seenBy(product), (mark) => ({ mark, product })));
   const byMark = Map.groupBy(marked, ({ mark }) => mark);
   const found = new Map<Listing, Product>();
-  for (const [picture, [listing, copy]] of Map.groupBy(listings, ({ picture }) => picture)) {
-    if (!picture || !listing || copy || !lacksSku(listing)) continue;
+  for (const listing of listings.filter(lacksSku)) {
+    const { picture, sharesPicture } = listing;
+    if (!picture || sharesPicture || byMark.has(sharedPictureMark(picture))) continue;
     const [owner, rival] = byMark.get(pictureMark(picture)) ?? [];
-    if (owner && !rival && !owner.product.listings.some(({ key }) => keys.has(key)))
+    if (!owner || rival || owner.product.listings.some(({ key }) => keys.has(key))) continue;
+    const named = finderFor(listing)([]).parts.map(({ id }) => id);
+    if (named.length === 0 || owner.product.parts.some(({ part }) => named.includes(part)))
       found.set(listing, owner.product);
   }
   return found;
 }
 
 /** Returns a function that finds a listing's product: by an earlier import, else by a SKU, its picture or its name. */
-function productFinder({ products }: ListingShop, listings: readonly Listing[]) {
+function productFinder({ products }: ListingShop, listings: readonly Listing[], finderFor: FinderFor) {
   const all = [...products.values()].sort((a, b) => Number(b.retired) - Number(a.retired));
   const live = all.filter(({ retired }) => !retired);
   const byKey = new Map(all.flatMap((product) => product.listings.map(({ key }) => [key, product])));
   const owners = new Map(live.flatMap((product) => skusOf(product).map((sku) => [bySku(sku), product])));
   const byName = Map.groupBy(live, ({ name }) => valueKey(name));
   const titles = Map.groupBy(listings, ({ title }) => valueKey(titleOf(title)));
-  const retitled = retitledProducts(all, listings);
+  const retitled = retitledProducts(all, listings, finderFor);
   const find = (listing: Listing): Product | undefined => {
     const name = valueKey(titleOf(listing.title));
     const [namesake, rival] = titles.get(name)?.length === 1 ? (byName.get(name) ?? []) : [];
@@ -189,7 +198,7 @@ export function* matchListings(
   );
   const context = optionContext(shop);
   const finderFor = partFinder(shop, listings);
-  const { find, owners } = productFinder(shop, listings);
+  const { find, owners } = productFinder(shop, listings, finderFor);
   const usersOf = (namesOf: (listing: Listing) => string[], among = listings) =>
     Map.groupBy(
       among.flatMap((listing) => distinct(namesOf(listing).map(bySku)).map((key) => ({ key, listing }))),

@@ -126,11 +126,14 @@ function fromEtsy(rows: readonly Row[]): Listing[] {
     );
   // A copy of a listing often keeps its title, and then only its SKU tells the two apart.
   const byKey = Map.groupBy(listings, ({ key }) => key);
+  const byPicture = Map.groupBy(listings, ({ picture }) => picture);
   return listings.map((listing) => {
-    const { key, skus } = listing;
-    return byKey.get(key)?.length === 1
-      ? listing
-      : { ...listing, key: `${key} ${checksumOf(skus[0] ?? '')}` };
+    const { key, skus, picture } = listing;
+    return {
+      ...listing,
+      ...(byKey.get(key)?.length !== 1 && { key: `${key} ${checksumOf(skus[0] ?? '')}` }),
+      ...(picture && { sharesPicture: byPicture.get(picture)?.length !== 1 }),
+    };
   });
 }
 

@@ -12,6 +12,7 @@ export const valueMark = (value: OrderedValue) => checksumOf(`value ${variantKey
 export const variantMark = (values: readonly OrderedValue[]) => checksumOf(`variant ${variantKey(values)}`);
 export const skuMark = (sku: string) => checksumOf(`sku ${valueKey(sku)}`);
 export const pictureMark = (address: string) => checksumOf(`picture ${address}`);
+export const sharedPictureMark = (address: string) => checksumOf(`shared picture ${address}`);
 
 /** The marks of all the listings that a product has come from, since two stores may offer the same colour. */
 export const seenBy = (product: Product | undefined): ReadonlySet<string> =>
