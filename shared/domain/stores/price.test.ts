@@ -192,6 +192,13 @@ describe('after shipping', () => {
         expect(after()).toEqual(['delivered', 0, 6_000, 0, []]);
       });
 
+      it.each([1, 2])('stays refunded, since calling off %i of 2 replacements cannot be undone', (units) => {
+        const { shop, refund, takeBack } = delivered();
+        takeBack(2, true);
+        const undo = { type: 'activity.undo', id: refund(units, status).lastActivity() } as const;
+        expect(shop.refusal(undo)).toMatchObject({ code: 'notUndoable' });
+      });
+
       it('leaves a replacement that is printed already in stock', () => {
         const { shop, refund, takeBack } = delivered();
         takeBack(2, true).printPlates(shop.openJobs()[0]?.id ?? '');

@@ -64,6 +64,10 @@ const involvesMachine = ({ action, changes }: Activity) =>
 const onlyQueuedParts = (activity: Activity) =>
   orderTableOf(activity.action) !== undefined && subjectOf(activity, activity.action) === undefined;
 
+/** Whether a store's refund called off a replacement. That rewrites a return, whereas an undo can only remove one. */
+const callsOffReplacement = ({ action, changes }: Activity) =>
+  action === 'order.sync' && changes.some(({ before }) => before?.returns !== undefined);
+
 /**
  * Whether an activity can be undone. These cannot:
  * - membership and access events, which change no records
@@ -77,6 +81,7 @@ export const isUndoable = (activity: Activity) =>
   !activity.converted &&
   !involvesMachine(activity) &&
   !onlyQueuedParts(activity) &&
+  !callsOffReplacement(activity) &&
   !activity.action.startsWith('spoolman.') &&
   activity.action !== 'order.fill' &&
   activity.action !== 'file.mix' &&
