@@ -1,4 +1,5 @@
 /** Collapses the activities of one batch, such as a large import, into a single row. */
+import type { Page } from '#shared/contract/protocol.ts';
 import { ENTITIES } from '#shared/domain/entities.ts';
 import type { Activity } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
@@ -29,11 +30,22 @@ export function groupBatches(activities: readonly Activity[]): readonly Activity
   );
 }
 
-/** Whether the oldest activities may belong to a batch that continues on the next page. */
-export function mayEndMidBatch(newestFirst: readonly Activity[]): boolean {
-  const [last, oldest] = newestFirst.slice(-2);
-  return last !== undefined && oldest !== undefined && isSameBatch(last, oldest);
+type Loaded = Pick<Page<'activity'>, 'records' | 'next'>;
+
+/** The loaded activities without the oldest batch, if that may continue on the next page. A batch is undone as a whole. */
+export function inWholeBatches({ records, next }: Loaded): readonly Activity[] {
+  const oldest = records.at(-1);
+  if (oldest === undefined || next === null) return records;
+  const start = records.findLastIndex((activity) => !isSameBatch(activity, oldest)) + 1;
+  return records.length - start > 1 ? records.slice(0, start) : records;
 }
+
+/**
+ * Whether most of the loaded activities belong to a batch that is cut off, such as 96 of 100. A shorter one waits until
+ * a person asks for more, or a log of nothing but batches would be loaded to its beginning.
+ */
+export const isMostlyCutOff = (loaded: Loaded): boolean =>
+  2 * inWholeBatches(loaded).length < loaded.records.length;
 
 /** An operator cannot send two commands in the same millisecond. */
 const isSameBatch = (a: Activity, b: Activity) =>

@@ -16,7 +16,7 @@ import {
   listOperators,
   findUndoneIds,
 } from './selectors.ts';
-import { mayEndMidBatch, groupBatches } from '../../lib/activity-batches.ts';
+import { groupBatches, inWholeBatches, isMostlyCutOff } from '../../lib/activity-batches.ts';
 import { ActivityFilters } from './activity-filters.tsx';
 import { ActivityRow } from './activity-row.tsx';
 import { OriginalsContext } from './activity-description.tsx';
@@ -29,14 +29,12 @@ export function ActivityScreen() {
   const now = useNow();
   const translator = useTranslator();
   const { t } = translator;
-  // A batch is undone as a whole, so keep loading until it is complete.
-  const endsMidBatch =
-    loaded !== null && loaded.next !== null && !loading && !failed && mayEndMidBatch(loaded.records);
-  const loadRestOfBatch = useEffectEvent(() => loadOlder(({ records }) => !mayEndMidBatch(records)));
+  const needsRestOfBatch = loaded !== null && !loading && !failed && isMostlyCutOff(loaded);
+  const loadRestOfBatch = useEffectEvent(() => loadOlder((page) => !isMostlyCutOff(page)));
   useEffect(() => {
-    if (endsMidBatch) loadRestOfBatch();
-  }, [endsMidBatch]);
-  if (loaded === null) {
+    if (needsRestOfBatch) loadRestOfBatch();
+  }, [needsRestOfBatch]);
+  if (loaded === null || (loaded.next !== null && inWholeBatches(loaded).length === 0)) {
     return (
       <>
         <ReportsHeader summary="" />
@@ -47,14 +45,16 @@ export function ActivityScreen() {
     );
   }
   const undoneIds = findUndoneIds(loaded.records);
-  const found = findActivities(translator, loaded.records, filter, now);
-  const hasMore = loaded.next !== null && mayHaveOlder(loaded.records, filter, now);
+  const found = findActivities(translator, inWholeBatches(loaded), filter, now);
+  const hasMore = loaded.next !== null && mayHaveOlder(inWholeBatches(loaded), filter, now);
   const loadMore = () =>
-    loadOlder(
-      ({ records }) =>
+    loadOlder((page) => {
+      const records = inWholeBatches(page);
+      return (
         !mayHaveOlder(records, filter, now) ||
-        findActivities(translator, records, filter, now).length > found.length,
-    );
+        findActivities(translator, records, filter, now).length > found.length
+      );
+    });
   return (
     <OriginalsContext value={createActivityLookup(loaded.records)}>
       <ReportsHeader summary={t('activity.entries', { count: loaded.length })}>
