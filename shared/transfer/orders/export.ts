@@ -2,6 +2,7 @@
 import { colourText } from '../../domain/parts/schema.ts';
 import type { Order, State } from '../../domain/model.ts';
 import type { Amount } from '../../domain/orders/progress.ts';
+import { Costs } from '../../domain/costing/costs.ts';
 import { type LineSummary, summariseOrder } from '../../domain/costing/summary.ts';
 import {
   isPriced,
@@ -104,8 +105,9 @@ export function* writeOrders(shop: State, only?: Id): Generator<string, undefine
   yield BYTE_ORDER_MARK;
   yield* writeCsv([Object.keys(columns)]);
   const orders = only === undefined ? allOrders(shop) : [liveOrArchived(shop, 'orders', only) ?? []].flat();
+  const costs = new Costs(shop);
   for (const order of orders) {
-    const summary = summariseOrder(shop, order);
+    const summary = summariseOrder(shop, order, costs);
     // The file has one column for the set-up fee and all work.
     const sold = asSold({ ...order, setupCents: workCentsOf(order), work: [] });
     const rows = summary.lines
