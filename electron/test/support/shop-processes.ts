@@ -6,11 +6,11 @@ import { z } from 'zod';
 import { provisionShop } from '../../cli/demo/provision.ts';
 import { INSPECT_FLAG } from '../../desktop/testing/main-process.ts';
 import { RunningApp, runApp } from './app-process.ts';
+import { readOwnerToken } from '../../platform/local-workstations.ts';
 import { freePorts } from './free-ports.ts';
 import { runEntry } from './run-entry.ts';
 import { type ExitStatus, RunningProcess } from './running-process.ts';
 import { until } from './until.ts';
-import { fetchAsOwner } from './owner.ts';
 
 export type ShopOptions = Readonly<{
   /** Number of workstations, which are numbered from 1. */
@@ -233,8 +233,11 @@ export class ShopProcesses {
 
   /** The leader id a workstation reports: null if none, undefined if it does not respond. */
   async #leaderAt(number: number): Promise<string | null | undefined> {
+    // From the folder, since a workstation under Wine registers its port where this process does not look.
+    const token = readOwnerToken(this.directory(number));
     try {
-      const response = await fetchAsOwner(`${this.url(number)}/NodeStatus`, {
+      const response = await fetch(`${this.url(number)}/NodeStatus`, {
+        headers: { authorization: `Bearer ${token}` },
         signal: AbortSignal.timeout(RESPONSE_TIMEOUT_MS),
       });
       return NodeStatus.parse(await response.json()).leader?.node_id ?? null;
