@@ -18,7 +18,10 @@ const withMore = (...times: number[]) => ({ records: times.map(at), next: 1 });
 it.each([
   [[9, 7, 7], [9]],
   [[7, 7], []],
-  [[7, 7, 5], [7, 7, 5]],
+  [
+    [7, 7, 5],
+    [7, 7, 5],
+  ],
   [[7], [7]],
   [[], []],
 ])('holds back a batch that may continue on the next page: %j', (loaded, shown) => {

@@ -191,7 +191,7 @@ describe('jobs', () => {
       await fill(dialog, {
         File: `${id}.gcode`,
         Printer: 'XL-1',
-        Spool: 'S-BLACK',
+        Spool: 'S-WHITE',
         'Filament needed (g)': '5',
         ID: id,
       });
