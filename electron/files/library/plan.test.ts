@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { fileId, fileRecord } from '#shared/domain/testing/files.ts';
 import { plan, type Situation } from './plan.ts';
 
@@ -12,7 +12,7 @@ function stepsFor(holders: Record<string, string>, overrides: Partial<Situation>
     members: new Set('abcd'),
     reachable: new Set('bc'),
     files: new Map(files.map((file) => [file.id, file])),
-    needed: new Set([fileId('queued')]),
+    isNeeded: (id) => id === fileId('queued'),
     stored: new Set(files.filter((file) => file.holders.includes('a')).map(({ id }) => id)),
     quotaBytes: Infinity,
     spareBytes: Infinity,
@@ -42,4 +42,10 @@ it('gives space back when the disk runs low', () => {
 
 it('neither evicts nor exceeds the quota while another holder is off', () => {
   expect(stepsFor({ queued: 'bc', old: 'abd' }, { quotaBytes: 1_000 })).toEqual([]);
+});
+
+it('does not ask about the queue while every file is here', () => {
+  const isNeeded = vi.fn(() => true);
+  expect(stepsFor({ queued: 'abc', single: 'a' }, { isNeeded })).toEqual([]);
+  expect(isNeeded).not.toHaveBeenCalled();
 });

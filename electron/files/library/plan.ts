@@ -18,8 +18,8 @@ export type Situation = Readonly<{
   reachable: ReadonlySet<string>;
   /** Live, archived and attached. Whatever else is stored gets deleted. */
   files: ReadonlyMap<string, StoredFile>;
-  /** The files of open jobs. */
-  needed: ReadonlySet<string>;
+  /** Whether an open job can be printed from a file. The first call is slow with a long queue. */
+  isNeeded: (id: string) => boolean;
   /** Whether an ejection depends on where the objects of their plates are. */
   needsObjects?: boolean;
   /** The names in the blob store. */
@@ -40,7 +40,7 @@ export type Step = Readonly<
 
 /** Returns the steps in the order in which to take them. */
 export function plan(situation: Situation): readonly Step[] {
-  const { self, members, reachable, needed, stored } = situation;
+  const { self, members, reachable, isNeeded, stored } = situation;
   const files = [...situation.files.values()];
   const steps: Step[] = [];
   const orphans = [...stored].filter((name) => isOrphan(name, situation.files.get(fileIdOf(name))));
@@ -64,8 +64,7 @@ export function plan(situation: Situation): readonly Step[] {
     .map((file): Step => ({ type: 'fetchThumbnails', file }));
   const isDue = (file: StoredFile) => !isScanned(file) || lacksHotends(file);
   const isAwaited = (file: StoredFile) =>
-    needed.has(file.id) &&
-    (isDue(file) || (situation.needsObjects === true && file.plates.some(lacksObjects)));
+    (isDue(file) || (situation.needsObjects === true && file.plates.some(lacksObjects))) && isNeeded(file.id);
   const scans = (isUrgent: boolean) =>
     files
       .filter(
@@ -83,16 +82,19 @@ const totalBytes = (files: readonly StoredFile[]) => sumBy(files, 'sizeBytes');
 
 /** Fills the available space with the files of open jobs, then those with too few copies, then the newest. */
 function planContents(situation: Situation, files: readonly StoredFile[]): readonly Step[] {
-  const { self, members, reachable, needed, stored, quotaBytes, spareBytes } = situation;
+  const { self, members, reachable, isNeeded, stored, quotaBytes, spareBytes } = situation;
   const copiesOn = (workstations: ReadonlySet<string>, { holders }: StoredFile) =>
     holders.filter((holder) => holder !== self && workstations.has(holder)).length;
   const isScarce = (file: StoredFile) => copiesOn(members, file) < MIN_COPIES;
 
   const held = files.filter(({ id }) => stored.has(id));
   const budget = Math.min(quotaBytes, totalBytes(held) + spareBytes);
-  const candidates = files
-    .filter((file) => (stored.has(file.id) ? !isScarce(file) : copiesOn(reachable, file) > 0))
-    .map((file) => ({ file, priority: needed.has(file.id) ? 2 : Number(isScarce(file)) }))
+  const movable = files.filter((file) =>
+    stored.has(file.id) ? !isScarce(file) : copiesOn(reachable, file) > 0,
+  );
+  if (totalBytes(held) <= budget && movable.every(({ id }) => stored.has(id))) return [];
+  const candidates = movable
+    .map((file) => ({ file, priority: isNeeded(file.id) ? 2 : Number(isScarce(file)) }))
     .sort((a, b) => b.priority - a.priority || b.file.createdAt - a.file.createdAt);
 
   const wanted: StoredFile[] = [];

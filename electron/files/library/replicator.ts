@@ -143,16 +143,16 @@ export class Replicator {
     // Stay well above the floor, to leave room for uploads.
     const spareBytes = freeBytes - 2 * floorBytes;
     const { jobs, index } = shop();
-    const needed = new Set(
-      [...index.openJobs()].flatMap((id) => jobs.get(id) ?? []).flatMap((job) => fileIdsOf(shop(), job)),
-    );
+    const filesOfOpenJobs = () =>
+      [...index.openJobs()].flatMap((id) => jobs.get(id) ?? []).flatMap((job) => fileIdsOf(shop(), job));
+    let needed: ReadonlySet<string> | undefined;
     return plan({
       needsObjects: [...shop().printers.values()].some(dependsOnPlaces),
       self,
       members: members(),
       reachable: channel.connected(),
       files: allFiles(shop()),
-      needed,
+      isNeeded: (id) => (needed ??= new Set(filesOfOpenJobs())).has(id),
       stored,
       quotaBytes,
       spareBytes,
