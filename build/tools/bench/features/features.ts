@@ -13,16 +13,12 @@ import {
   revise,
   shipOnePart,
 } from './selling.ts';
-import { range, type Shape, submit } from './shops.ts';
+import { range, submit } from './shops.ts';
+import type { Context, Step } from './step.ts';
 import type { Window } from './window.ts';
-import type { Workstation } from './workstation.ts';
 
 /** The plan is renewed once in this time. */
 const RESTING_MS = 65_000;
-
-/** `next` returns a new number each time. */
-export type Context = Workstation & Readonly<{ shape: Shape; next: () => number }>;
-export type Step = (context: Context) => Promise<unknown>;
 
 export type Feature = Readonly<{
   name: string;

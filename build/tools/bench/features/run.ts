@@ -3,9 +3,10 @@ import { errorMessage } from '#shared/contract/error-message.ts';
 import { median } from '#electron/test/support/statistics.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { Refused } from './api.ts';
-import type { Context, Feature, Step } from './features.ts';
+import type { Feature } from './features.ts';
 import { type Figures, measure, settle } from './measure.ts';
 import type { Shape } from './shops.ts';
+import type { Context, Step } from './step.ts';
 import { openWindow, type Window } from './window.ts';
 import { startWorkstation } from './workstation.ts';
 

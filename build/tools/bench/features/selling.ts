@@ -1,7 +1,8 @@
 /** The steps of the features that a seller uses: variants, quotes, shipments, and a store's files. */
-import type { Context, Step } from './features.ts';
+import { dayOf } from '#shared/i18n/zoned-time.ts';
 import { plate } from './plates.ts';
 import { COLOURS, lineOf, partsOf, range, type Shape } from './shops.ts';
+import type { Context, Step } from './step.ts';
 
 /** A ready order has enough parts to be shipped in several parcels. */
 const READY_PARTS = 10;
@@ -98,7 +99,7 @@ export const importListings: Step = ({ api, shape }) => {
 
 /** Shopify's export of orders, each for one of the shop's products. */
 export const importStoreOrders: Step = ({ api, shape }) => {
-  const today = Temporal.Now.plainDateISO().toString();
+  const today = dayOf(Date.now(), 'UTC');
   const rows = range(STORE_ORDERS).map((n) => {
     const { sku, colour } = lineOf(shape, n);
     return `#${1_001 + n},paid,unfulfilled,${today} 00:00:00 +0000,1,Product - ${colour},15.00,${sku},Shopper ${n}`;
