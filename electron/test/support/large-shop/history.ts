@@ -33,7 +33,8 @@ function* printers(): Generator<CommandInput> {
 }
 
 function* spools(): Generator<CommandInput> {
-  const full = 100_000_000;
+  // The API questions a spool of over 30 kg.
+  const full = 30_000_000;
   for (let n = 0; n < SPOOLS; n++) {
     const id = `S${n}`;
     const product = { maker: 'Prusament', material: pick(MATERIALS, n), colour: pick(COLOURS, n >> 3) };
