@@ -288,8 +288,8 @@ const rules = [
     'shared/i18n',
     'shared/reports/period',
     'shared/transfer/csv',
-    // The table of listings follows each choice at once, so the window matches them itself.
-    'shared/transfer/listings/(match|commands|seen|batch)',
+    // The table of listings and the answers form follow each choice at once, so the window matches names itself.
+    'shared/transfer/listings/(match|part-names|commands|seen|batch)',
   ]),
   {
     name: 'shared-ui-imports-no-feature',

@@ -25,7 +25,7 @@ import type { Id } from '../../domain/text.ts';
 import { distinct, distinctBy } from '../../lib/arrays.ts';
 import { type Contents, lacksSku, type ListingShop, listedSkus, type Match } from './match.ts';
 import { type ListedOption, textOptions } from './options.ts';
-import { saysPersonalised } from '../../domain/catalogue/part-names.ts';
+import { saysPersonalised } from './part-names.ts';
 import {
   optionMark,
   pictureMark,

@@ -14,7 +14,7 @@ import { bySku } from '../../domain/state/keys.ts';
 import type { Id } from '../../domain/text.ts';
 import { distinct, distinctBy } from '../../lib/arrays.ts';
 import { type ListedOption, mayChooseParts, meaningsOf, parameterFor } from './options.ts';
-import { type NamedParts, partFinder, saysPersonalised } from '../../domain/catalogue/part-names.ts';
+import { type NamedParts, partFinder, saysPersonalised } from './part-names.ts';
 import { optionMark, pictureMark, seenBy, sharedPictureMark, skuMark, valueMark } from './seen.ts';
 
 export type ListingShop = Pick<Shop, 'parts' | 'files' | 'products' | 'filaments' | 'settings'>;

@@ -11,7 +11,7 @@ import { findPart, type Library, mainMaterial, platesOf } from '#shared/domain/p
 import { sameText } from '#shared/domain/text.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { distinctBy } from '#shared/lib/arrays.ts';
-import { partFinder } from '#shared/domain/catalogue/part-names.ts';
+import { partFinder } from '#shared/transfer/listings/part-names.ts';
 import { formatPurpose } from '../../products/options/option-values.ts';
 import { purposesFor } from '../../products/options/purposes.ts';
 import { printableParts } from '../../today/record-pickers.tsx';

@@ -1,15 +1,15 @@
 /** Finds the parts that a listing is named after. */
-import { SIZES, withoutDetail } from './suggestions.ts';
-import { titleOf } from './title.ts';
-import { POLYMERS } from '../filaments/vocabulary.ts';
-import { memoize } from '../memoize.ts';
-import type { Part, Shop } from '../model.ts';
-import { type Library, platesOf } from '../parts/plates.ts';
+import type { Listing } from '../../contract/listings.ts';
+import { SIZES, withoutDetail } from '../../domain/catalogue/suggestions.ts';
+import { titleOf } from '../../domain/catalogue/title.ts';
+import { POLYMERS } from '../../domain/filaments/vocabulary.ts';
+import { memoize } from '../../domain/memoize.ts';
+import type { Part, Shop } from '../../domain/model.ts';
+import { type Library, platesOf } from '../../domain/parts/plates.ts';
 import { distinct } from '../../lib/arrays.ts';
 import { getOrAdd } from '../../lib/maps.ts';
 
-/** What names a listing, or a line of a store's order. */
-type Titled = Readonly<{ title: string; skus: readonly string[] }>;
+type Titled = Pick<Listing, 'title' | 'skus'>;
 
 /** `NameTags_10cm` has the words name, tag, 10 and cm. */
 const wordsOf = (text: string): string[] =>
